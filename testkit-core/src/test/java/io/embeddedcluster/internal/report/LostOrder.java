@@ -4,6 +4,8 @@ import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.effect.MessageStory;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A run whose work ends after 100 ms. With its fault, an order is never shipped, and the test waits for 30 s. */
 final class LostOrder extends StagedCluster {
@@ -12,9 +14,15 @@ final class LostOrder extends StagedCluster {
     static final String HIT = "just after ACK of queue orders (call 1), the answer was lost";
     static final List<String> FUNCTIONS = List.of("open", "declare", "bind", "consume", "qos", "ack");
 
+    private final boolean hasFault;
+
     LostOrder(boolean hasFault) {
+        this.hasFault = hasFault;
         FUNCTIONS.forEach(function -> add(function, "orders", "", 10 + operations.size() * 10L));
         add("effect", "shipped", "value=order-10", 65);
+        for (String connection : List.of("client 127.0.0.1:40702", "client 127.0.0.1:40716")) {
+            operations.add(new Operation(connection, "sql-1", "open", "", "", Outcome.OK, 66_000, 66_000));
+        }
         if (hasFault) {
             at(5, "cluster", "fault", AIM);
             at(70, "cluster", "fault-fired", HIT);
@@ -31,6 +39,15 @@ final class LostOrder extends StagedCluster {
     private void add(String function, String subject, String detail, long millis) {
         operations.add(
                 new Operation("shipper", "", function, subject, detail, Outcome.OK, millis * 1_000, millis * 1_000));
+    }
+
+    @Override
+    public Optional<Map<String, List<String>>> storedValues() {
+        return Optional.of(Map.of(
+                "table parcels",
+                hasFault ? List.of("order-10") : List.of("order-1", "order-10"),
+                "key random",
+                List.of(hasFault ? "17" : "42")));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -115,7 +116,8 @@ class ReportInBrowserTest {
                 planned("lose-answer", 1, "PASSED", "passed"),
                 planned("lose-answer", 2, "DEADLINE", "still undone"),
                 planned("close-after", 1, "UNKNOWN", "the test passed before the fault was over"),
-                planned("outage", 1, "NOT_TRIED", "not tried"));
+                planned("outage", 1, "NOT_TRIED", "not tried"),
+                planned("restart-server", 1, "SPARED", "left out"));
         Path page = PAGE.resolveSibling("explored.html");
         try (OutputStream out = Files.newOutputStream(page)) {
             new Grid("a test", "", "Result: 1 find.", List.of("Not tried at all: kills."), cases).write(album, out);
@@ -141,20 +143,25 @@ class ReportInBrowserTest {
         assertThat(
                         browser.ask(
                                 "[...document.querySelector('.grid').rows].map(row => [...row.cells].map(cell => cell.textContent).join('|'))"))
-                .isEqualTo("|close-after|lose-answer|outage,SET of key <b>größe|?|!1/2|·");
+                .isEqualTo(
+                        "|A request or an answer is lost|A server dies or is replaced|No server is reachable,SET of key <b>größe|!1/3lose-answer|–|·");
 
-        follow(".grid td:nth-child(3) a", "The message");
+        follow(".grid td:nth-child(2) a", "The message");
         assertThat(browser.text("#status")).isEqualTo("Deadline");
         follow("#neighbours a:nth-child(2)", "The page does not have the run of this case.");
-        follow("#neighbours a", "Result: 1 find.");
-        follow(".grid td:nth-child(2) a", "the test passed before the fault was over");
+        follow("#neighbours a:nth-child(4)", "the test passed before the fault was over");
         assertThat(browser.text("#page")).startsWith("Unknown").doesNotContain("No broken promise");
+        follow("#neighbours a", "Result: 1 find.");
     }
 
     private void openFind() throws IOException {
+        openFind("too few orders");
+    }
+
+    private void openFind(String failure) throws IOException {
         Path page = PAGE.resolveSibling("find.html");
         try (OutputStream out = Files.newOutputStream(page)) {
-            new Report("a test", "too few orders", 0)
+            new Report("a test", failure, 0)
                     .write(new LostOrder(true), Picture.withoutFaults("a test", new LostOrder(false)), out);
         }
         browser.open(page.toUri().toString());
@@ -183,12 +190,51 @@ class ReportInBrowserTest {
     void storyOfTheMissingMessageStandsBesideItsStoryWithoutFaults() throws IOException {
         openFind();
 
-        assertThat(browser.text("#panel h2")).isEqualTo("The message “order-1”");
+        assertThat(browser.text("#panel h2:last-of-type")).isEqualTo("The message “order-1”");
         assertThat(
                         browser.ask(
-                                "[...document.querySelector('.two-runs').rows].map(row => [...row.cells].map(cell => (cell.querySelector('b') ?? cell).textContent).join('|'))"))
+                                "[...document.querySelector('.steps').rows].map(row => [...row.cells].map(cell => (cell.querySelector('b') ?? cell).textContent).join('|'))"))
                 .isEqualTo(
                         "This run|Without faults,stored in orders|stored in orders,lose-answer at ACK|,—|effect shipped");
+    }
+
+    @Test
+    void findBeginsWithItsHarmAndTheRowsOfBothRuns() throws IOException {
+        openFind(
+                "java.lang.AssertionError: LOST  table parcels lacks an order.\n  Fault  a reset.\n  Line   Shop.java:7\n  Page   file:");
+
+        assertThat(browser.text("#verdict"))
+                .isEqualToIgnoringWhitespace("LOST table parcels lacks an order. Fault a reset. Line Shop.java:7");
+        assertThat(browser.text("#panel"))
+                .startsWith("The table parcels at the end")
+                .doesNotContain("key random");
+        assertThat(
+                        browser.ask(
+                                "[...document.querySelector('.stored').rows].map(row => [...row.cells].map(cell => cell.textContent).join('|'))"))
+                .isEqualTo("This run|Without faults,—|order-1,order-10|order-10");
+    }
+
+    @Test
+    void connectionsOfAPoolShareALane() throws IOException {
+        openFind();
+
+        assertThat(browser.text("#lanes"))
+                .containsOnlyOnce("connections to sql-1")
+                .doesNotContain("127.0.0.1");
+    }
+
+    @Test
+    void eachDocumentedFaultHasAFamily() throws IOException {
+        String tables = Files.readString(Path.of("..", "docs", "faults.md")).split("## Faults by name", -1)[1];
+        List<String> faults = Pattern.compile("(?:\\||`,) `([a-z-]+)`(?=,| \\|)")
+                .matcher(tables)
+                .results()
+                .map(name -> "'" + name.group(1) + "'")
+                .toList();
+
+        assertThat(faults).contains("'lose-answer'", "'deadlock'");
+        assertThat(browser.ask(faults + ".filter(fault => familyOf(fault) === FAMILIES.at(-1))"))
+                .isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
 record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     private static final int MOST_CHARS = 600;
+
+    /** The labelled lines of a find that explain it. */
+    private static final Pattern CAUSE = Pattern.compile("(?m)^ {2}(Fault|Line|Then|Cure) +(.*)");
 
     record Link(String text, String address) {}
 
@@ -91,9 +95,12 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
         String name = links.ofFind(summary, find)
                 .map(address -> html(new Link(find.name(), address)))
                 .orElse(escaped(find.name()));
-        return "<li><b>" + escaped(name(summary)) + "</b>: "
-                + (find.result() == Result.DEADLINE ? "deadline" : "violation") + " after " + name + "<br>"
-                + escaped(find.failure().lines().findFirst().orElse("")) + "</li>";
+        String harm = find.failure().lines().findFirst().orElse("").replaceFirst(" \\| \\S+:\\d+ .*", "");
+        String cause = CAUSE.matcher(find.failure())
+                .results()
+                .map(fact -> "<br><b>" + fact.group(1) + "</b> " + escaped(fact.group(2)))
+                .collect(Collectors.joining());
+        return "<li><b>" + escaped(harm) + "</b><br>" + escaped(name(summary)) + ", after " + name + cause + "</li>";
     }
 
     private String line(Summary summary) {

@@ -21,7 +21,7 @@ public record Grid(String test, String facts, String result, List<String> remark
     /**
      * One case with its result.
      *
-     * @param category the name of the class of the result
+     * @param category the name of the class of the result, or {@code SPARED} for a case that was left out on purpose
      * @param reason the result in words
      * @param isFind whether the case is the first that shows its bug
      */

@@ -12,6 +12,7 @@ import java.util.List;
  * @param state the description of the cluster at the end
  * @param notes what the page lacks, and why
  * @param isRecorded whether the nodes recorded the operations of clients
+ * @param hasStored whether the stored places are known, so that a missing place is an empty place
  */
 record Run(
         String title,
@@ -28,7 +29,9 @@ record Run(
         boolean isRecorded,
         OperationTable operations,
         List<Finding> findings,
-        List<MessageStory> stories) {
+        List<MessageStory> stories,
+        boolean hasStored,
+        List<StoredPlace> stored) {
 
     /** The states of one node or group over time. */
     record Lane(String name, List<Span> spans) {}

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.report.Run.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
@@ -23,7 +24,7 @@ final class RunReader {
 
     /** How much of a run a page has. */
     enum Depth {
-        /** Without stories, which only a comparison of two runs shows. */
+        /** Without stories and stored values, which only a comparison of two runs shows. */
         WHOLE,
         COMPARED,
         FAILED_CASE,
@@ -60,6 +61,10 @@ final class RunReader {
                         findings.stream().mapToLong(Finding::endMicros))
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
+        boolean isCompared = !hasPassed && depth != Depth.WHOLE;
+        Optional<List<StoredPlace>> stored = isCompared
+                ? orElse("The stored values", () -> timeline.storedValues().map(StoredPlace::of), Optional.empty())
+                : Optional.empty();
         return new Run(
                 title,
                 failure,
@@ -75,9 +80,9 @@ final class RunReader {
                 timeline.isRecording(),
                 OperationTable.of(limited("operations", operations, Operation::beginMicros, middleMicros)),
                 findings,
-                hasPassed || depth == Depth.WHOLE
-                        ? List.of()
-                        : orElse("The ways of the messages", timeline::stories, List.of()));
+                isCompared ? orElse("The ways of the messages", timeline::stories, List.of()) : List.of(),
+                stored.isPresent(),
+                stored.orElse(List.of()));
     }
 
     /** A long history can need more memory than the JVM has. The memory is free again afterwards. */

@@ -6,6 +6,8 @@ import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.journal.Details;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** All that happened in a world, on one clock. Only the testkit implements this interface. Threading: any thread but an event loop. */
 public interface Timeline {
@@ -40,6 +42,11 @@ public interface Timeline {
     /** {@return the ways of the messages through the topics and queues} */
     default List<MessageStory> stories() {
         return List.of();
+    }
+
+    /** {@return the present values of the tables, keys and znodes, by a name such as {@code table orders}; empty if a server cannot show them} */
+    default Optional<Map<String, List<String>>> storedValues() {
+        return Optional.empty();
     }
 
     /** {@return the time of an entry, more exactly than the entry has it} */

@@ -9,6 +9,7 @@ const RESULTS = {
   UNKNOWN: { sign: '?', word: 'Unknown', tone: 'UNKNOWN' },
   PASSED: { sign: '✓', word: 'Passed', tone: 'PASSED' },
   NOT_TRIED: { sign: '·', word: 'Not tried', tone: 'NOT_TRIED' },
+  SPARED: { sign: '–', word: 'Spared', tone: 'SPARED' },
 };
 const MAX_CASES_IN_A_TITLE = 12;
 
@@ -28,7 +29,7 @@ function link(anchor, className, ...children) {
 
 const rank = each => Object.keys(RESULTS).indexOf(each.category) * 2 + (each.isFind ? 0 : 1);
 const bySeriousness = cases => [...cases].sort((one, other) => rank(one) - rank(other));
-const cellOf = each => JSON.stringify([each.faults.length, each.last.moment, each.last.fault]);
+const cellOf = each => JSON.stringify([each.faults.length, each.last.moment, familyOf(each.last.fault).title]);
 const mark = (category, ...children) => element('span', `mark ${RESULTS[category].tone}`, RESULTS[category].sign, ...children);
 
 function showGrid() {
@@ -41,7 +42,7 @@ function showGrid() {
   document.title = withoutPackage(grid.test);
   byId('exploration').append(
     element('header', '', element('h1', '', document.title), faint(grid.facts), link('without-faults', 'last', 'The run without faults')),
-    element('div', `result ${finds.length > 0 ? 'BROKEN' : 'OK'}`, element('h2', '', grid.result), list(finds.map(find => [mark(find.category), ' ', link(find.anchor, '', find.name), element('p', '', find.failure.split('\n')[0])]))),
+    element('div', `result ${finds.length > 0 ? 'BROKEN' : 'OK'}`, element('h2', '', grid.result), list(finds.map(find => [mark(find.category), ' ', link(find.anchor, '', element('b', '', harmOf(find.failure))), faint(` after ${find.name}`), ...factsOfFind(find.failure)]))),
     legend(),
     section('One fault', singles, table),
     section('The second of two faults', pairs, table),
@@ -55,32 +56,37 @@ function showGrid() {
 function legend() {
   const byCategory = groupBy(grid.cases, each => each.category);
   const entries = Object.keys(RESULTS).map(category => element('span', '', mark(category), ` ${RESULTS[category].word.toLowerCase()}: ${byCategory.get(category)?.length ?? 0}`));
-  return element('p', 'legend', ...entries, faint('A cell shows the most serious result of its cases: 1/3 is one of three. An empty cell has no case.'));
+  return element('p', 'legend', ...entries, faint('A cell shows the most serious result of its cases: 1/3 is one of three. An empty cell has no case. A later build can run a case that is not tried. A spared case never runs, because it would hit the input of the test.'));
 }
 
-/** A row for each moment, and a column for each fault. */
+const byFamily = cases => groupBy(cases, each => familyOf(each.last.fault));
+
+/** A row for each moment, and a column for each family of faults. */
 function table(cases) {
-  const faults = [...new Set(cases.map(each => each.last.fault))].sort(byName);
+  const all = byFamily(cases);
+  const families = FAMILIES.filter(family => all.has(family));
   const lines = [...groupBy(cases, each => each.last.moment)].map(([name, ofMoment]) => {
-    const byFault = groupBy(ofMoment, each => each.last.fault);
-    return element('tr', '', element('th', '', name), ...faults.map(fault => element('td', '', byFault.has(fault) ? cell(byFault.get(fault)) : '')));
+    const own = byFamily(ofMoment);
+    return element('tr', '', element('th', '', name), ...families.map(family => element('td', '', own.has(family) ? cell(own.get(family)) : '')));
   });
-  const head = element('tr', '', element('td', '', ''), ...faults.map(fault => element('th', '', element('span', '', fault))));
+  const faultsOf = family => [...new Set(all.get(family).map(each => each.last.fault))].sort(byName).join('\n');
+  const head = element('tr', '', element('td', '', ''), ...families.map(family => Object.assign(element('th', '', family.title), { title: faultsOf(family) })));
   return element('table', 'grid', element('thead', '', head), element('tbody', '', ...lines));
 }
 
 function cell(cases) {
   const sorted = bySeriousness(cases);
-  const { category, anchor } = sorted[0];
+  const { category, anchor, last } = sorted[0];
   const count = cases.filter(each => each.category === category).length;
   const made = link(anchor, '', mark(category, element('small', '', count < cases.length ? `${count}/${cases.length}` : count > 1 ? String(count) : '')));
+  made.append(RESULTS[category].tone === 'BROKEN' ? element('small', 'toned BROKEN', last.fault) : '');
   made.title = made.ariaLabel = sorted.slice(0, MAX_CASES_IN_A_TITLE).map(each => `${each.name}: ${each.reason}`).join('\n');
   return made;
 }
 
 /** The way back to the grid, and the other cases of the same cell. */
 function showNeighbours(chosen) {
-  const words = each => (each.faults.length > 1 ? `after ${each.faults[0].fault}, ` : '') + `call ${each.faults[0].call}`;
+  const words = each => `${each.faults.map(one => one.fault).join(', then ')}, call ${each.faults[0].call}`;
   const same = chosen ? grid.cases.filter(each => cellOf(each) === cellOf(chosen)) : [];
   const links = same.map(each => Object.assign(link(each.anchor, each === chosen ? 'chosen' : '', mark(each.category), ` ${words(each)}`), { title: each.name }));
   byId('neighbours').append(link('', '', `← ${withoutPackage(grid.test)}`), ...links);
@@ -88,7 +94,7 @@ function showNeighbours(chosen) {
 }
 
 function showCaseWithoutRun(chosen) {
-  const why = chosen.category === 'NOT_TRIED' ? '' : 'The page does not have the run of this case. It keeps runs only up to a size, and a run that breaks off leaves no picture.';
+  const why = ['NOT_TRIED', 'SPARED'].includes(chosen.category) ? '' : 'The page does not have the run of this case. It keeps runs only up to a size, and a run that breaks off leaves no picture.';
   document.title = chosen.name;
   byId('exploration').append(
     element('header', '', element('h1', '', chosen.name)),

@@ -135,10 +135,11 @@ function clientLane(name, operations) {
   const rows = [...groupBy(operations, operation => functionColor(operation.function))]
     .sort(([one], [other]) => colorsInOrder().indexOf(one) - colorsInOrder().indexOf(other))
     .map(([, row]) => row);
+  const clients = new Set(operations.map(operation => operation.client));
   const troubles = rows.map(row => row.filter(operation => operation.outcome !== 'OK')); // painted again, on top
   return {
     name,
-    isAffected: finding => finding.client === name,
+    isAffected: finding => clients.has(finding.client),
     height() {
       return Math.max(name.length > 21 ? 28 : 20, rows.length * (this.isTall ? 18 : run.operations.length > FEW_OPERATIONS || rows.length > 6 ? 6 : 8) + 4);
     },
@@ -181,9 +182,12 @@ function paintOperations(pen, operations, isMatch, y, height) {
   }
 }
 
+/** The connections of a pool have only their addresses as names, so all such connections to one node share a lane. */
+const laneOfClient = ({ client, node }) => (/^(client )?[\d.]+:\d+$/.test(client) ? `connections to ${node}` : client || '(no name)');
+
 /** The clients with the most operations get their own lane. Effects get a lane for each list. */
 function clientLanes() {
-  const nameOf = operation => (operation.function === 'effect' ? `effects: ${operation.subject}` : operation.client || '(no name)');
+  const nameOf = operation => (operation.function === 'effect' ? `effects: ${operation.subject}` : laneOfClient(operation));
   let clients = groupBy(run.operations, nameOf);
   if (clients.size > MAX_CLIENT_LANES) {
     const busiest = new Set([...clients.keys()].sort((one, other) => clients.get(other).length - clients.get(one).length).slice(0, MAX_CLIENT_LANES));

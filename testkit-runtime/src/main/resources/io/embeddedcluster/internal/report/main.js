@@ -53,7 +53,11 @@ async function start() {
 
 async function showRun(name, ofCase) {
   run = await readRun(name);
-  story = run.failure && hasFacts('without-faults') ? findStory(await readRun('without-faults')) : null;
+  if (run.failure && hasFacts('without-faults')) {
+    const calm = await readRun('without-faults');
+    story = findStory(calm);
+    differingPlaces = findDifferingPlaces(calm);
+  }
   chooseColors();
   findFolds();
   showSummary(ofCase);

@@ -23,19 +23,24 @@ function showPanel() {
     const scrollTop = content[0] === panelContent[0] ? panel.scrollTop : 0;
     const hadFocus = panel.contains(document.activeElement);
     panelContent = content;
-    panel.replaceChildren(...{ findings: findingCards, journal: rows, operations: rows, state: stateTexts, story: storyTable }[view.tab](items));
+    panel.replaceChildren(...{ findings: findingCards, journal: rows, operations: rows, state: stateTexts, story: comparison }[view.tab](items));
     panel.scrollTop = scrollTop;
     const chosen = panel.querySelector('button.chosen') ?? panel.querySelector('.chosen button');
-    (chosen ?? panel.querySelector('.hit'))?.scrollIntoView({ block: chosen ? 'nearest' : 'center' });
+    (chosen ?? (differingPlaces.length > 0 ? null : panel.querySelector('.hit')))?.scrollIntoView({ block: chosen ? 'nearest' : 'center' });
     if (hadFocus) {
       chosen?.focus();
     }
   }
 }
 
+const hasComparison = () => story !== null || differingPlaces.length > 0;
+
+/** First the harm to the data, and then the steps that have led to it. */
+const comparison = () => [...differingPlaces.flatMap(storedTable), ...(story ? storyTable() : [])];
+
 function buildTabs() {
   const tabs = [
-    story && ['story', 'Story'],
+    hasComparison() && ['story', 'Story'],
     run.findings.length > 0 && ['findings', 'Findings'],
     ['journal', 'Journal'],
     run.operations.length > 0 && ['operations', 'Operations'],
@@ -46,8 +51,8 @@ function buildTabs() {
     tab.id = `tab-${name}`;
     byId('tabs').append(tab);
   }
-  byId('page').classList.toggle('with-story', story !== null);
-  view.tab = story ? 'story' : run.findings.length > 0 ? 'findings' : run.failure ? 'state' : hits().length > 0 && run.operations.length > 0 ? 'operations' : 'journal';
+  byId('page').classList.toggle('with-story', hasComparison());
+  view.tab = hasComparison() ? 'story' : run.findings.length > 0 ? 'findings' : run.failure ? 'state' : hits().length > 0 && run.operations.length > 0 ? 'operations' : 'journal';
 }
 
 function row(item, tab, ...before) {
@@ -92,7 +97,7 @@ function showAppendix() {
     printed.length > 0 ? element('h2', '', 'Findings and their causes') : '',
     ...findingCards(printed, () => true),
     rest > 0 ? element('p', 'faint', `The file has ${counted(rest, 'more finding')} with these names.`) : '',
-    ...(story ? storyTable() : []),
+    ...comparison(),
     ...stateTexts(),
   );
 }

@@ -89,6 +89,8 @@ function aligned(left, right) {
   return pairs;
 }
 
+const twoRuns = (className, lines) => element('table', `two-runs ${className}`, element('tr', '', element('th', '', 'This run'), element('th', '', 'Without faults')), ...lines);
+
 function storyTable() {
   const steps = [...story.steps, ...hits()].sort((one, other) => one.beginMicros - other.beginMicros);
   const lines = aligned(steps, story.calmSteps).map(([step, calmStep]) => {
@@ -98,7 +100,7 @@ function storyTable() {
   });
   return [
     element('h2', '', story.title),
-    element('table', 'two-runs', element('tr', '', element('th', '', 'This run'), element('th', '', 'Without faults')), ...lines),
+    twoRuns('steps', lines),
     element('p', 'faint', `A dash stands for a step that only the other column has at this place.${story.isPart ? ' The page has only a part of these runs.' : ''}`),
   ];
 }

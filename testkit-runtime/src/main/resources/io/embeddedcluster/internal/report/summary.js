@@ -40,13 +40,19 @@ function faultCount() {
   return counted(all.length - laterCount, 'fault') + (laterCount > 0 ? `, then ${counted(laterCount, 'disturbance')}` : '');
 }
 
-const isReportOfFind = () => /^.*\nFault: .*\nCause: /.test(run.failure);
+/** Find.java writes the harm in one line, and then one labelled line for each fact. */
+const isReportOfFind = () => /^.*\n {2}Fault {2}/.test(run.failure);
 
-/** The three lines with which an exploration reports a find. */
+/** In the list of an exploration, the failure of the test follows the harm in the same line. */
+const harmOf = report => report.split('\n')[0].replace(/^java\.lang\.AssertionError: /, '').replace(/ \| \S+:\d+ .*/, '');
+
+function factsOfFind(report) {
+  return [...report.matchAll(/^ {2}(Fault|Line|Then|Test|Cure) +(.*)/gm)].map(([, label, text]) => element('p', 'fact', element('b', '', `${label} `), text));
+}
+
 function verdictOfFind() {
-  const [consequence, ...others] = run.failure.replace(/^java\.lang\.AssertionError: /, '').split('\n', 3);
-  const [harm, ...circumstance] = consequence.split(/ (?=The test failed \d|Found in run \d)/);
-  return [element('h2', '', `${harm} `, faint(circumstance.join(' '))), ...others.map(line => element('p', '', element('b', '', line.slice(0, 6)), line.slice(6)))];
+  const [kind, ...words] = harmOf(run.failure).split('  ');
+  return [element('h2', '', element('span', 'toned', kind), ` ${words.join('  ')}`), ...factsOfFind(run.failure)];
 }
 
 function verdictOfCase({ reason, failure, notes }) {

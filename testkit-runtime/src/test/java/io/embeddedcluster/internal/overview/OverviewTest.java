@@ -84,6 +84,20 @@ class OverviewTest {
     }
 
     @Test
+    void bugHasItsCause() throws IOException {
+        String find =
+                "LOST  key cart lacks a coat. | CartTest.java:7 too few\\n  Fault  a reset.\\n  Line   Cart.<init>(Cart.java:3)";
+
+        endJvm(1, exploration("a", "test", "1/1", row("SET", "lose-request", "FOUND", find)));
+
+        assertThat(page())
+                .contains(
+                        "<b>LOST  key cart lacks a coat.</b>",
+                        "<b>Fault</b> a reset.",
+                        "<b>Line</b> Cart.&lt;init&gt;(Cart.java:3)");
+    }
+
+    @Test
     void explorationsOfEarlierBuildsDoNotCount() throws IOException {
         Path old = exploration("old", "shop.OldTest#fails", "1/1", FOUND);
         endJvm(1, old);

@@ -1,0 +1,37 @@
+package io.embeddedcluster.internal.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A table, key or znode at the end of a run.
+ *
+ * @param values empty if the page has no room for them
+ */
+record StoredPlace(String name, int count, List<String> values) {
+
+    static final int MOST_VALUES_OF_A_RUN = 3_000;
+
+    /** The smallest places get the room first. */
+    static List<StoredPlace> of(Map<String, List<String>> byName) {
+        List<Map.Entry<String, List<String>>> bySize = new ArrayList<>(byName.entrySet());
+        bySize.sort(Map.Entry.comparingByValue(Comparator.comparingInt(List::size)));
+        List<StoredPlace> places = new ArrayList<>();
+        int valueCount = 0;
+        for (Map.Entry<String, List<String>> place : bySize) {
+            List<String> values = place.getValue();
+            valueCount += values.size();
+            places.add(new StoredPlace(
+                    place.getKey(), values.size(), valueCount > MOST_VALUES_OF_A_RUN ? List.of() : cut(values)));
+        }
+        return places;
+    }
+
+    private static List<String> cut(List<String> values) {
+        return values.stream()
+                .map(value -> JsonWriter.cut(value, OperationTable.MAX_DETAIL_CHARS))
+                .toList();
+    }
+}
