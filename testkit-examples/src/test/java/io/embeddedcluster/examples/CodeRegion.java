@@ -23,6 +23,7 @@ record CodeRegion(Path repository, String file, String tag) {
 
     private static final Pattern PACKAGE = Pattern.compile("^package (\\S+);$", Pattern.MULTILINE);
     private static final Pattern IMPORT = Pattern.compile("^import (?:static )?\\S+\\.(\\w+);$", Pattern.MULTILINE);
+    private static final Pattern INNER_TAG = Pattern.compile(" *// (?:tag|end)::.*\\n");
     private static final Pattern WORD = Pattern.compile("(?<![\\w.])\\w+");
     private static final Pattern TEXT = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|//.*");
 
@@ -46,7 +47,7 @@ record CodeRegion(Path repository, String file, String tag) {
         Matcher region = Pattern.compile("// tag::" + name + "\\n(.*?)// end::" + name, Pattern.DOTALL)
                 .matcher(source);
         assertThat(region.find()).as("region %s in %s", tag, file).isTrue();
-        return region.group(1).stripIndent();
+        return INNER_TAG.matcher(region.group(1)).replaceAll("").stripIndent();
     }
 
     private String imports(String source, String code) {

@@ -54,6 +54,7 @@ public final class Clients {
 
     /** Commits the position after some records. After a rebalance, the next owner of the partition gets them again. */
     public static void commit(KafkaConsumer<String, String> consumer, ConsumerRecords<String, String> records) {
+        // tag::mistake[]
         try {
             if (!records.isEmpty()) {
                 consumer.commitSync();
@@ -61,6 +62,7 @@ public final class Clients {
         } catch (CommitFailedException | RebalanceInProgressException | TimeoutException notCommitted) {
             // The next poll joins again.
         }
+        // end::mistake[]
     }
 
     /** Lets the consumer get these records again. */

@@ -19,13 +19,15 @@ class CommitBeforeWork extends Shipper {
         return new Worker(
                 () -> {
                     ConsumerRecords<String, String> orders = consumer.poll(Clients.POLL);
+                    // tag::mistake[]
                     if (isWrong) {
                         Clients.commit(consumer, orders);
-                    }
-                    orders.forEach(order -> shipping.accept(order.value()));
-                    if (!isWrong) {
+                        orders.forEach(order -> shipping.accept(order.value()));
+                    } else {
+                        orders.forEach(order -> shipping.accept(order.value()));
                         Clients.commit(consumer, orders);
                     }
+                    // end::mistake[]
                 },
                 consumer);
     }

@@ -21,7 +21,9 @@ class RefusedCommitEndsTheThread extends Shipper {
                     ConsumerRecords<String, String> orders = consumer.poll(Clients.POLL);
                     orders.forEach(order -> shipping.accept(order.value()));
                     if (isWrong && !orders.isEmpty()) {
+                        // tag::mistake[]
                         consumer.commitSync();
+                        // end::mistake[]
                     } else {
                         Clients.commit(consumer, orders);
                     }

@@ -19,11 +19,13 @@ class ClientRepeatsAnIncrement extends Entry {
     @ExploreTest
     void eachOrderCountsOnce(StatefulRedisConnection<String, String> redis) {
         ORDERS.forEach(order -> {
+            // tag::mistake[]
             if (isWrong) {
                 redis.sync().incr("count");
             } else {
                 redis.sync().sadd("counted", order);
             }
+            // end::mistake[]
         });
 
         assertThat(

@@ -26,10 +26,14 @@ class FailoverLosesAWrite extends Entry {
         for (String order : ORDERS) {
             try (Reconnecting master = new Reconnecting(redis.masterOf("orders").address())) {
                 master.attempt(connection -> {
+                    // tag::mistake[]
                     connection.sadd("orders", order);
-                    if (isWrong || connection.waitReplicas(1, 200) > 0) {
+                    if (isWrong) {
+                        accepted.add(order);
+                    } else if (connection.waitReplicas(1, 200) > 0) {
                         accepted.add(order);
                     }
+                    // end::mistake[]
                 });
             }
             work(20);

@@ -48,11 +48,15 @@ class OrderIsSkippedIfTheDatabaseFails extends Entry {
                             for (ConsumerRecord<String, String> order : orders) {
                                 areStored &= store(source, order.value());
                             }
-                            if (areStored || isWrong) {
+                            // tag::mistake[]
+                            if (isWrong) {
+                                Clients.commit(consumer, orders);
+                            } else if (areStored) {
                                 Clients.commit(consumer, orders);
                             } else {
-                                Clients.rewind(consumer, orders);
+                                Clients.rewind(consumer, orders); // seeks back, so the orders come again
                             }
+                            // end::mistake[]
                         },
                         consumer);
             });

@@ -29,9 +29,13 @@ class LockWithoutFencing extends Coordinated {
             CuratorFramework client = connect(instance);
             Consumer<Integer> store = instance.guard("issued", number -> {
                 synchronized (issued) {
-                    if (isWrong || number == issued.size()) {
+                    // tag::mistake[]
+                    if (isWrong) {
+                        issued.add(number);
+                    } else if (number == issued.size()) { // the store refuses a stale number
                         issued.add(number);
                     }
+                    // end::mistake[]
                 }
             });
             return new Worker(

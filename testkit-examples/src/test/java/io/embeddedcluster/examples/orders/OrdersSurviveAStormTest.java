@@ -18,6 +18,7 @@ import io.embeddedcluster.world.junit.ChaosTest;
         lifetime = Lifetime.METHOD)
 class OrdersSurviveAStormTest {
 
+    // tag::method[]
     @ChaosTest(runs = 3)
     void eachOrderIsPlacedOnce(Cluster cluster, Storm storm) {
         int placed = 0;
@@ -29,5 +30,6 @@ class OrdersSurviveAStormTest {
 
         assertThat(cluster.records("orders")).hasSize(placed);
     }
+    // end::method[]
 }
 // end::readme[]
