@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.report.Album;
 import io.embeddedcluster.internal.report.Grid;
@@ -126,7 +127,9 @@ public final class Explored {
                 row.aims().stream()
                         .map(aim -> new Grid.Fault(aim.moment(), aim.call(), aim.fault()))
                         .toList(),
-                row.result().category().name(),
+                row.result() == Result.SPARED
+                        ? row.result().name()
+                        : row.result().category().name(),
                 row.result().words(),
                 row.result().isFind(),
                 row.failure(),

@@ -455,7 +455,7 @@ final class Search {
             return new JudgedCase(
                     showing.result(),
                     showing.failsTest()
-                            ? Find.inOneLine(shown.text())
+                            ? Find.brief(shown.text())
                             : shown.text().strip(),
                     List.of(),
                     runReport.signature(),

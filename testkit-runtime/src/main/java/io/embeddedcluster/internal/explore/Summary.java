@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.cause.Find;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Shard;
@@ -244,7 +245,9 @@ public record Summary(
             lines.add("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.");
         }
         lines.addAll(remarks);
-        rows.stream().filter(row -> row.result().isFind()).forEach(row -> lines.add("Find: " + row.failure()));
+        rows.stream()
+                .filter(row -> row.result().isFind())
+                .forEach(row -> lines.add("Find: " + Find.inSummary(row.failure())));
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         rows.stream()

@@ -18,7 +18,9 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -162,6 +164,21 @@ public final class WorldTimeline implements Timeline, Journal {
                         .map(story -> story.at(
                                 micros -> clock.microsFrom(member.engine().journal(), micros))))
                 .toList();
+    }
+
+    @Override
+    public Optional<Map<String, List<String>>> storedValues() {
+        Map<String, List<String>> all = new TreeMap<>();
+        for (ClusterParts member : members.get()) {
+            Optional<Map<String, List<String>>> places = member.adapter().values();
+            if (places.isEmpty()) {
+                return places;
+            }
+            places.get()
+                    .forEach((name, values) -> all.computeIfAbsent(name, first -> new ArrayList<>())
+                            .addAll(values));
+        }
+        return Optional.of(all);
     }
 
     @Override

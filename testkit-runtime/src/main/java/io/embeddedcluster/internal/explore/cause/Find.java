@@ -76,8 +76,22 @@ public record Find(FailedTest failed, FindKind kind, String line, List<String> d
         return report;
     }
 
-    /** {@return the harm and the failure of a report} */
-    public static String inOneLine(String report) {
+    /** {@return one line with the harm and the failure of a report, and then the lines with which the pages explain it} */
+    public static String brief(String report) {
+        return Stream.concat(
+                        Stream.of(inOneLine(report)),
+                        report.lines().filter(each -> each.matches(" {2}(Fault|Line|Then|Cure) .*")))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** {@return a whole report, or the first line of a {@link #brief}, whose report the failure of the test has} */
+    public static String inSummary(String text) {
+        return text.contains("\n" + TEST) || !text.contains("\n  Fault  ")
+                ? text
+                : text.substring(0, text.indexOf('\n'));
+    }
+
+    private static String inOneLine(String report) {
         return Stream.concat(
                         report.lines().limit(1),
                         report.lines().filter(each -> each.startsWith(TEST)).map(each -> each.substring(TEST.length())))
