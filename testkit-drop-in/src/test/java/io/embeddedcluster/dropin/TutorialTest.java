@@ -44,7 +44,7 @@ class TutorialTest {
         assertThat(build.failures)
                 .singleElement()
                 .asString()
-                .contains("[\"coat\", \"coat\", \"hat\"]", "\"lose-answer\"");
+                .contains("[\"coat\", \"coat\", \"hat\"]", "\"lose-answer\"", "made the call that met the fault");
     }
 
     @Test

@@ -1,83 +1,20 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.junit.ClusterDefaults;
-import io.embeddedcluster.internal.junit.ClusterOwner;
-import io.embeddedcluster.internal.junit.ClusterSystem;
-import io.embeddedcluster.internal.junit.SystemExtension;
-import io.embeddedcluster.world.Lifetime;
-import io.embeddedcluster.world.RunningCluster;
-import java.lang.annotation.Annotation;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 
-/**
- * Gives the application context of a test class the clusters that annotations on the class or on an enclosing class describe. It looks only for the
- * systems whose modules the project has. Spring finds this class in {@code spring.factories}, and calls it before any context starts.
- */
+/** Adds the {@link DeclaredClusters} to a context, unless the project lacks JUnit Jupiter. Spring finds this class in {@code spring.factories}. */
 final class ClusterCustomizerFactory implements ContextCustomizerFactory {
 
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-        List<ContextSystem<?>> systems = new ArrayList<>();
-        for (ClusterOwner owner : ClusterOwner.ALL) {
-            ClusterBeans.firstType(owner.annotationName())
-                    .flatMap(annotation -> declared(
-                            SystemExtension.systemOf(annotation.asSubclass(Annotation.class)),
-                            ((SpringOwner) owner).system(),
-                            testClass))
-                    .ifPresent(systems::add);
-        }
-        return systems.isEmpty() ? null : new WorldCustomizer(systems);
-    }
-
-    @SuppressWarnings("unchecked") // An owner names the annotation and the beans of the same system.
-    private static <A extends Annotation, C extends RunningCluster> Optional<ContextSystem<?>> declared(
-            ClusterSystem<A, C> system, SpringSystem<?> beans, Class<?> testClass) {
-        String name = "@" + system.annotation().getSimpleName();
-        AnnotationSupport.findAnnotatedMethods(testClass, system.annotation(), HierarchyTraversalMode.TOP_DOWN)
-                .forEach(method -> {
-                    throw refusal(name + " on " + method, system.annotation());
-                });
-        beans.requireNoOtherDeclaration(testClass);
-        Class<?> place = placeOf(system.annotation(), testClass);
-        return AnnotationSupport.findAnnotation(place, system.annotation()).map(annotation -> {
-            if (system.lifetime(annotation) != Lifetime.CLASS) {
-                throw new ExtensionConfigurationException(
-                        name + " on " + place + ": lifetime " + system.lifetime(annotation)
-                                + " in a Spring test, whose cluster lives as long as the application context (expected: no lifetime; @DirtiesContext closes both)");
-            }
-            ClusterDefaults defaults = system.parameters().readFromJvm();
-            return new ContextSystem<>(
-                    (SpringSystem<C>) beans,
-                    system.spec(annotation, defaults),
-                    seed -> system.spec(annotation, defaults.seed() == 0 ? defaults.withSeed(seed) : defaults));
-        });
-    }
-
-    /** {@return the class with the annotation that applies to a test class: the class itself, or the nearest enclosing class} */
-    private static Class<?> placeOf(Class<? extends Annotation> annotation, Class<?> testClass) {
-        Class<?> place = testClass;
-        while (!AnnotationSupport.isAnnotated(place, annotation)
-                && AnnotationSupport.isAnnotated(place, Nested.class)) {
-            place = place.getEnclosingClass();
-        }
-        return place;
-    }
-
-    /** {@return the exception for a declaration that is not on the class, where the annotation is expected} */
-    static ExtensionConfigurationException refusal(String other, Class<? extends Annotation> annotation) {
-        return new ExtensionConfigurationException(
-                other + ": Spring uses one application context, and so one cluster, for all tests of a class"
-                        + " (expected: @" + annotation.getSimpleName() + " on the class)");
+        return ClusterBeans.firstType("org.junit.jupiter.api.extension.InvocationInterceptor")
+                        .isPresent()
+                ? DeclaredClusters.customizerOf(testClass)
+                : null;
     }
 }

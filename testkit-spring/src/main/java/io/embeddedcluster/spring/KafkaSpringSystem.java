@@ -62,12 +62,12 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
     public void requireNoOtherDeclaration(Class<?> testClass) {
         AnnotationSupport.findAnnotatedMethods(testClass, ClusterTemplate.class, HierarchyTraversalMode.TOP_DOWN)
                 .forEach(method -> {
-                    throw ClusterCustomizerFactory.refusal("@ClusterTemplate on " + method, EmbeddedCluster.class);
+                    throw DeclaredClusters.refusal("@ClusterTemplate on " + method, EmbeddedCluster.class);
                 });
         AnnotationSupport.findAnnotatedFields(testClass, RegisterExtension.class).stream()
                 .filter(field -> field.getType().equals(ClusterExtension.class))
                 .forEach(field -> {
-                    throw ClusterCustomizerFactory.refusal("the ClusterExtension in " + field, EmbeddedCluster.class);
+                    throw DeclaredClusters.refusal("the ClusterExtension in " + field, EmbeddedCluster.class);
                 });
     }
 }

@@ -109,13 +109,15 @@ final class EndedTest {
         }
     }
 
-    /** {@return the tests for which earlier builds have left the most, and among them the shortest test first} */
+    /** {@return the tests for which earlier builds have left the most, and among them the shortest test first} A test that only starts its application comes after them. */
     static List<EndedTest> byUrgency(List<EndedTest> tests) {
         Map<EndedTest, Integer> turns = tests.stream()
                 .collect(Collectors.toMap(
                         test -> test, test -> test.exploration.earlier().turnOfTest()));
         return tests.stream()
                 .sorted(Comparator.comparing((EndedTest test) -> turns.getOrDefault(test, 0))
+                        .thenComparing(test -> test.used.hasIdleMethod()
+                                && !test.used.members().isEmpty())
                         .thenComparing(test -> test.nanos))
                 .toList();
     }
@@ -163,7 +165,7 @@ final class EndedTest {
                 return ofTest;
             });
             if (failure.isEmpty() || !watch.members().isEmpty()) {
-                used = new UsedClusters(watch.members(), used.application());
+                used = new UsedClusters(watch.members(), used.application(), used.hasIdleMethod());
             }
         }
         return !used.members().isEmpty();

@@ -34,6 +34,7 @@ final class ExploreSwitch {
             new ExploreTemplate.Attributes(0, 0, List.of(), List.of());
 
     private static volatile boolean hasHadCandidate;
+    private static volatile boolean hasSeenTest;
 
     private final ExtensionContext outermost;
     private final Deferred deferred;
@@ -77,6 +78,10 @@ final class ExploreSwitch {
                 || context.getConfigurationParameter(PLAIN).isPresent();
     }
 
+    static boolean hasSeenTest() {
+        return hasSeenTest;
+    }
+
     /** {@return whether a test of this JVM has come to the switch} */
     static boolean hasHadCandidate() {
         return hasHadCandidate;
@@ -89,6 +94,7 @@ final class ExploreSwitch {
 
     /** {@return the explorations of the outermost class around a test} */
     static ExploreSwitch around(ExtensionContext context) {
+        hasSeenTest = true;
         ExtensionContext outermost = ClusterDeclaration.outermostClass(context);
         Store store = outermost.getStore(NAMESPACE);
         return Objects.requireNonNull(store.getOrComputeIfAbsent(

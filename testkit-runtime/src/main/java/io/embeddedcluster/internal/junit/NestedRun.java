@@ -52,11 +52,11 @@ final class NestedRun {
             long seed,
             Function<String, Optional<String>> inherited,
             Runnable beforeTest) {
-        if (ReflectionSupport.tryToLoadClass("org.junit.platform.launcher.LauncherSession")
+        if (ReflectionSupport.tryToLoadClass("org.junit.platform.launcher.core.LauncherConfig")
                 .toOptional()
                 .isEmpty()) {
             throw new ExtensionConfigurationException(
-                    "the exploration cannot run a test again (expected: junit-platform-launcher on the class path of the tests, in the version of JUnit; Surefire 3 adds it)");
+                    "the exploration cannot run a test again (expected: junit-platform-launcher on the class path of the tests, in the version of JUnit; Surefire adds it)");
         }
         NestedRun nested = new NestedRun(run, beforeTest);
         String number = Long.toString(NUMBERS.incrementAndGet());

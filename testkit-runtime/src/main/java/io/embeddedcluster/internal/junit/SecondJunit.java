@@ -8,6 +8,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -33,6 +34,12 @@ final class SecondJunit implements TestExecutionListener {
     private static final Map<String, String> WITHOUT_TIMEOUTS =
             Map.of("junit.jupiter.execution.timeout.mode", "disabled");
 
+    /** Surefire 2 and Gradle 6 bring a launcher that is older than 1.8, and that cannot inherit parameters. It reads the properties and the file itself. */
+    private static final boolean IS_RECENT = ReflectionSupport.tryToLoadClass(
+                    "org.junit.platform.launcher.LauncherSession")
+            .toOptional()
+            .isPresent();
+
     /** JUnit reads {@code junit-platform.properties} for each new launcher, and warns if several jars have this file, as those of Kafka do. */
     private static final Launcher LAUNCHER =
             LauncherFactory.create(withoutListeners().build());
@@ -53,26 +60,27 @@ final class SecondJunit implements TestExecutionListener {
         String id = testId.substring(testId.lastIndexOf("[engine:" + JUPITER + "]"));
         SecondJunit listener = new SecondJunit();
         Launcher launcher = QuarkusTests.have(id) ? launcherOfQuarkus() : LAUNCHER;
-        launcher.execute(
-                LauncherDiscoveryRequestBuilder.request()
-                        .selectors(DiscoverySelectors.selectUniqueId(id))
-                        .filters(EngineFilter.includeEngines(JUPITER))
-                        .enableImplicitConfigurationParameters(false)
-                        .configurationParameters(parameters)
-                        .configurationParameter(PARALLEL, "false")
-                        .configurationParameters(SkippedTime.isOn() ? WITHOUT_TIMEOUTS : Map.of())
-                        .parentConfigurationParameters(new Inherited(inherited))
-                        .build(),
-                listener);
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectUniqueId(id))
+                .filters(EngineFilter.includeEngines(JUPITER))
+                .configurationParameters(parameters)
+                .configurationParameter(PARALLEL, "false")
+                .configurationParameters(SkippedTime.isOn() ? WITHOUT_TIMEOUTS : Map.of());
+        if (IS_RECENT) {
+            request.enableImplicitConfigurationParameters(false)
+                    .parentConfigurationParameters(new Inherited(inherited));
+        }
+        launcher.execute(request.build(), listener);
         return listener.firstFailure;
     }
 
     private static LauncherConfig.Builder withoutListeners() {
-        return LauncherConfig.builder()
-                .enableTestExecutionListenerAutoRegistration(false)
-                .enableLauncherSessionListenerAutoRegistration(false)
-                .enableLauncherDiscoveryListenerAutoRegistration(false)
-                .enablePostDiscoveryFilterAutoRegistration(false);
+        LauncherConfig.Builder config = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false);
+        return !IS_RECENT
+                ? config
+                : config.enableLauncherSessionListenerAutoRegistration(false)
+                        .enableLauncherDiscoveryListenerAutoRegistration(false)
+                        .enablePostDiscoveryFilterAutoRegistration(false);
     }
 
     private static Launcher launcherOfQuarkus() {

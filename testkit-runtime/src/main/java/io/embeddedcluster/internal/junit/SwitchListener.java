@@ -40,10 +40,10 @@ public final class SwitchListener implements TestExecutionListener {
             BuildConsole.print(
                     "The switch " + ConfigurationParameters.EXPLORE
                             + " has explored nothing so far in this JVM, because "
-                            + (UndeclaredClusters.hasSeenTest()
+                            + (ExploreSwitch.hasSeenTest()
                                     ? "it has seen no test use a cluster of the testkit (expected: an annotation such as @EmbeddedCluster, a builder, or a container or @EmbeddedKafka that testkit-drop-in serves)."
                                             + " It sees no cluster in another class loader. If a @QuarkusTest uses a builder, name its module and testkit-runtime in quarkus.class-loading.parent-first-artifacts."
-                                    : "it has seen no test (expected: tests of JUnit Jupiter, in a build that does not set junit.jupiter.extensions.autodetection.enabled to false)."));
+                                    : "it has seen no test (expected: tests of JUnit Jupiter 5.5 or newer, in a build that does not set junit.jupiter.extensions.autodetection.enabled to false)."));
         }
     }
 }

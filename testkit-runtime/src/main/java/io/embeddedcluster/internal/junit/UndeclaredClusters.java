@@ -20,14 +20,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  */
 public final class UndeclaredClusters extends FailureReports
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-    private static volatile boolean hasSeenTest;
 
     /** Called by JUnit. */
     public UndeclaredClusters() {}
-
-    static boolean hasSeenTest() {
-        return hasSeenTest;
-    }
 
     /** JUnit closes the oldest resource of a class last. So the explorations begin when the containers of the class have stopped. */
     @Override
@@ -39,7 +34,7 @@ public final class UndeclaredClusters extends FailureReports
             RunData.saveNewStores();
         }
         if (ExploreSwitch.isOn(context)) {
-            hasSeenTest = true;
+
             ExploreSwitch unusedReserved = ExploreSwitch.around(context);
             UsedClusters.watchSetUp(context);
         }

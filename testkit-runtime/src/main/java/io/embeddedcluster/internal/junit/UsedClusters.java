@@ -27,10 +27,11 @@ import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
  * The undeclared clusters that an ordinary test has used, and its application.
  *
  * @param members each has got a request that is a moment
+ * @param hasIdleMethod whether all these requests have come in the setup
  *
  */
-record UsedClusters(List<Member> members, Optional<HostedApplication> application) {
-    static final UsedClusters NONE = new UsedClusters(List.of(), Optional.empty());
+record UsedClusters(List<Member> members, Optional<HostedApplication> application, boolean hasIdleMethod) {
+    static final UsedClusters NONE = new UsedClusters(List.of(), Optional.empty(), false);
 
     private static final Namespace NAMESPACE = Namespace.create(UsedClusters.class);
 
@@ -98,7 +99,12 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
                 used.addAll(ofSetUp);
             }
             context.getStore(NAMESPACE)
-                    .put(UsedClusters.class, new UsedClusters(used, HostedApplication.ofThisThread()));
+                    .put(
+                            UsedClusters.class,
+                            new UsedClusters(
+                                    used,
+                                    HostedApplication.ofThisThread(),
+                                    watch.members().isEmpty()));
         }
     }
 

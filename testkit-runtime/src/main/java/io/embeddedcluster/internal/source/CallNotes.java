@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.source;
 
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RelayedPorts;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -115,6 +116,6 @@ public final class CallNotes {
     }
 
     static String portOf(EdgeRequest request) {
-        return request.peer().substring(request.peer().lastIndexOf(':') + 1);
+        return RelayedPorts.originOf(request.peer().substring(request.peer().lastIndexOf(':') + 1));
     }
 }

@@ -12,7 +12,6 @@ import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.judge.RunRecord.Ending;
-import io.embeddedcluster.internal.explore.judge.RunRecord.Faults;
 import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
@@ -37,14 +36,12 @@ import io.embeddedcluster.internal.rest.HeldTest;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.rest.TestWaits;
 import io.embeddedcluster.internal.worker.SkippedTime;
-import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -71,7 +68,7 @@ public final class FaultRun extends Run {
     private transient @Nullable Early early;
 
     /** The faults of a case that begins before the test method. */
-    private record Early(SetUp.Place place, List<ArmedFault> armed, List<Fault> faults) {}
+    private record Early(SetUp.Place place, ArmedFaults faults) {}
 
     private FaultRun(
             Case planned,
@@ -157,8 +154,7 @@ public final class FaultRun extends Run {
     @Override
     void beginSetUp(SetUp.Place place, JoinedWorld world) {
         if (planned.isInSetUp()) {
-            List<ArmedFault> armed = planned.prepareFaults(world.moments());
-            early = new Early(place, armed, armed.stream().map(ArmedFault::arm).toList());
+            early = new Early(place, ArmedFaults.arm(planned.prepareFaults(world.moments())));
         }
     }
 
@@ -166,11 +162,11 @@ public final class FaultRun extends Run {
     void endSetUp() {
         if (early != null && !outcome().hasBegun()) {
 
-            if (early.armed().stream().anyMatch(fault -> fault.hit().isPresent())) {
+            if (!early.faults().fired().isEmpty()) {
                 end(Outcome.START_FAILED);
             }
             try {
-                early.faults().forEach(Fault::close);
+                early.faults().handles().forEach(Fault::close);
             } catch (IllegalStateException hasLostItsCluster) {
                 // The failed start has closed the clusters, so nothing is left to undo.
             }
@@ -207,7 +203,7 @@ public final class FaultRun extends Run {
         private final StepLog log;
         private final TestInput input;
         private final List<ArmedFault> armed;
-        private final List<Fault> faults;
+        private final ArmedFaults faults;
 
         private final TestThread watchdog;
         private final CoarseClock clock;
@@ -229,9 +225,11 @@ public final class FaultRun extends Run {
             log = StepLog.begin(world.moments());
             progress = Progress.begin(world.moments(), baselines::isProgress);
             input = TestInput.begin(world.moments(), baselines.first().counts());
-            armed = early == null ? planned.prepareFaults(world.moments()) : early.armed();
+            armed = early == null
+                    ? planned.prepareFaults(world.moments())
+                    : early.faults().all();
             later = LaterMoments.begin(world.moments(), planned.aims().get(0), armed.get(0), baselines.usualMoments());
-            faults = early == null ? armed.stream().map(ArmedFault::arm).toList() : early.faults();
+            faults = early == null ? ArmedFaults.arm(armed) : early.faults();
             rest = new Rest(world.moments(), armed, progress);
             // No find may depend on late timers.
             clock = isFirst
@@ -260,14 +258,14 @@ public final class FaultRun extends Run {
         }
 
         private Duration patience() {
-            return hits().stream().anyMatch(Hit::lastsLong)
+            return faults.hits().stream().anyMatch(Hit::lastsLong)
                     ? longestTest().plus(LongFaults.LONGEST).plus(LongFaults.AFTERMATH)
                     : longestTest();
         }
 
         private Duration idleTimeAfterFaults() {
             long nowNanos = System.nanoTime();
-            return hits().stream()
+            return faults.hits().stream()
                     .map(hit -> Duration.ofNanos(nowNanos - Math.max(hit.nanos(), progress.lastUntil(nowNanos))))
                     .min(Comparator.naturalOrder())
                     .orElse(Duration.ZERO);
@@ -275,14 +273,6 @@ public final class FaultRun extends Run {
 
         private List<LaterMoments.SecondFault> secondFaults() {
             return armed.size() == 1 && earlier == null && early == null ? later.secondFaults() : List.of();
-        }
-
-        private List<ArmedFault> fired() {
-            return armed.stream()
-                    .filter(fault -> fault.hit().isPresent())
-                    .sorted(Comparator.comparingLong(
-                            fault -> fault.hit().orElseThrow().micros()))
-                    .toList();
         }
 
         @Override
@@ -293,7 +283,7 @@ public final class FaultRun extends Run {
         @Override
         public void testHasEnded() {
             waits.close();
-            time = hits().stream().anyMatch(Hit::lastsLong)
+            time = faults.hits().stream().anyMatch(Hit::lastsLong)
                     ? elapsed()
                     : elapsed().minus(held.uncounted());
             later.close();
@@ -310,7 +300,7 @@ public final class FaultRun extends Run {
                 Optional<Thrown> ofTest = failure.map(this::thrownByTest);
                 // An application that the testkit has cured would catch up while it is watched.
                 armed.forEach(fault -> fault.keepEffects(true));
-                Optional<Thrown> ofFaults = undoFaults();
+                Optional<Thrown> ofFaults = faults.undo(world);
                 if (ofTest.isEmpty() && ofFaults.isEmpty()) {
                     awaitRest();
                 }
@@ -321,7 +311,7 @@ public final class FaultRun extends Run {
                     throw fail(thrown.get());
                 }
                 end(Outcome.withFaults(
-                        report(RunRecord.passed(faultsAtEnd(), !missingWork().isEmpty(), differences()), ""), ""));
+                        report(RunRecord.passed(faults.state(), !missingWork().isEmpty(), differences()), ""), ""));
             } finally {
                 armed.forEach(fault -> fault.keepEffects(false));
                 if ((earlier == null || showing != null)
@@ -347,7 +337,7 @@ public final class FaultRun extends Run {
         }
 
         private void awaitRest() {
-            if (trial.mayLeaveClients() && !fired().isEmpty()) {
+            if (trial.mayLeaveClients() && !faults.fired().isEmpty()) {
                 int population = (int) baselines.least(Baseline::population);
                 if (population > 0) {
                     Polling.await(
@@ -369,24 +359,6 @@ public final class FaultRun extends Run {
                     "the test still waited after " + patience().toMinutes() + " minutes, so the testkit has ended it");
             endless.setStackTrace(place.get());
             return Thrown.now(Ending.WAIT_RAN_OUT, endless);
-        }
-
-        /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */
-        private Optional<Thrown> undoFaults() {
-            try {
-                Closings.runAll(
-                        faults.stream().<Runnable>map(fault -> fault::close).toList());
-                world.await().isRecovered();
-                return Optional.empty();
-            } catch (ClusterStateException notRecovered) {
-                return Optional.of(Thrown.withoutResult(notRecovered));
-            } catch (IllegalStateException problem) {
-                Throwable failure = Objects.requireNonNullElse(problem.getCause(), problem);
-                return Optional.of(
-                        failure instanceof InstanceFailure && faults.size() == 1
-                                ? Thrown.now(Ending.CRASHED, failure)
-                                : Thrown.withoutResult(failure));
-            }
         }
 
         /** Takes the deaths of all applications, so that neither the check nor the end of the world reports them. */
@@ -419,37 +391,13 @@ public final class FaultRun extends Run {
             }
         }
 
-        private Faults faultsAtEnd() {
-            if (fired().size() < armed.size()) {
-                return fired().isEmpty() ? Faults.NONE_CAME : Faults.ONLY_SOME_CAME;
-            }
-            if (!armed.stream().allMatch(ArmedFault::hadTarget)) {
-                return Faults.HAD_NO_TARGET;
-            }
-            return armed.stream().anyMatch(ArmedFault::wasCutShort) ? Faults.STILL_LASTED : Faults.WERE_UNDONE;
-        }
-
-        private List<Hit> hits() {
-            return fired().stream().flatMap(fault -> fault.hit().stream()).toList();
-        }
-
         private RunReport report(RunRecord record, String signature) {
             List<String> notes = Stream.concat(
                             deadThreads().stream().limit(1),
                             record.differences().stream().map(Difference::toString))
-                    .limit(fired().isEmpty() ? 0 : MOST_NOTES)
+                    .limit(faults.fired().isEmpty() ? 0 : MOST_NOTES)
                     .toList();
-            return new RunReport(
-                    record,
-                    signature,
-                    hits().stream()
-                            .reduce((one, next) -> next)
-                            .flatMap(Hit::line)
-                            .orElse(""),
-                    notes,
-                    time,
-                    held.longestHold(),
-                    secondFaults());
+            return new RunReport(record, signature, faults.lastLine(), notes, time, held.longestHold(), secondFaults());
         }
 
         private List<String> missingWork() {
@@ -469,7 +417,7 @@ public final class FaultRun extends Run {
             Duration quiet = rest.quietAt(thrown.nanos());
             FailureTimes times = new FailureTimes(
                     thrown.nanos(),
-                    fired(),
+                    faults.fired(),
                     log,
                     baselines,
                     world.moments().reconnectPause(),
@@ -481,7 +429,7 @@ public final class FaultRun extends Run {
                     && worksOn(thrown);
             takeDeaths();
             Traces traces = Traces.of(world, log);
-            if (hits().stream().anyMatch(Hit::lastsLong)
+            if (faults.hits().stream().anyMatch(Hit::lastsLong)
                     && traces.givenUpCount()
                             > baselines.least(run -> run.traces().givenUpCount())) {
                 return withoutResult(Result.SHORT_TIMERS.words());
@@ -493,7 +441,7 @@ public final class FaultRun extends Run {
             FailedTest failed = new FailedTest(trial, thrown, lastWait, times, missingWork(), traces, differences());
             // The confirming runs have known the callers better than the JVM of the test does.
             boolean hasHitInput = (showing == null || SkippedTime.seesCalls()) && failed.mayComeFrom(input);
-            RunReport runReport = report(failed.record(faultsAtEnd(), hasHitInput, hasWorkedOn), failed.signature());
+            RunReport runReport = report(failed.record(faults.state(), hasHitInput, hasWorkedOn), failed.signature());
             if (showing == null || !showing.confirmation().failsAlike(runReport.record())) {
                 end(Outcome.withFaults(runReport, text));
                 return new Dismissal("this failure counts only if further runs confirm it: " + text);

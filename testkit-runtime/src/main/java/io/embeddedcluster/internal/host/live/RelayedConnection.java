@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.host.live;
 
+import io.embeddedcluster.internal.edge.RelayedPorts;
 import io.embeddedcluster.internal.host.Packet;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -73,6 +74,11 @@ final class RelayedConnection {
     }
 
     private void start() {
+        if (client.channel.remoteAddress() instanceof InetSocketAddress origin
+                && server.channel.localAddress() instanceof InetSocketAddress own) {
+            Runnable removal = RelayedPorts.add(own.getPort(), origin.getPort());
+            server.channel.closeFuture().addListener(closed -> removal.run());
+        }
         begin();
         for (End end : List.of(client, server)) {
             end.channel.pipeline().addLast(end);

@@ -17,6 +17,10 @@ public final class AutoDetection {
 
     private static final String OF_TESTKIT = "io.embeddedcluster.";
 
+    /** Before JUnit 5.5, the extensions cannot load, and would end the whole build. */
+    private static final boolean FITS_JUNIT =
+            AutoDetection.class.getResource("/org/junit/jupiter/api/extension/InvocationInterceptor.class") != null;
+
     private AutoDetection() {}
 
     /**
@@ -25,7 +29,9 @@ public final class AutoDetection {
      * @param given returns a configuration parameter
      */
     public static void enable(Function<String, Optional<String>> given) {
-        parameters(given).forEach(System::setProperty);
+        if (FITS_JUNIT) {
+            parameters(given).forEach(System::setProperty);
+        }
     }
 
     /** {@return the configuration parameters of a test plan} Surefire 2 brings a launcher whose plans lack them. */
@@ -54,7 +60,8 @@ public final class AutoDetection {
                         "org.junit.jupiter.api.extension.TestInstantiationAwareExtension")
                 .toOptional()
                 .isPresent();
-        return !hasFilter
+        return FITS_JUNIT
+                && !hasFilter
                 && given.apply(ENABLED).filter(Boolean::parseBoolean).isEmpty()
                 && ServiceLoader.load(Extension.class).stream()
                         .anyMatch(extension -> !extension.type().getName().startsWith(OF_TESTKIT));
