@@ -87,29 +87,25 @@ class ExploreSwitchTest {
     }
 
     @Test
-    void eachFindHasItsOwnJournalAndPage() throws IOException {
-        Throwable first = failures(run(TwoBugsTestCase.class, ON)).get(0);
-        List<Throwable> finds = Stream.concat(Stream.of(first), Stream.of(first.getSuppressed()))
-                .filter(find -> find.getMessage().contains("\n  Fault  "))
-                .toList();
+    void messageHasEachFindWithItsOwnJournalAndPage() throws IOException {
+        Throwable failure = failures(run(TwoBugsTestCase.class, ON)).get(0);
+        List<String> faults = after("  Fault  ", failure);
+        List<String> journals = after("File with the whole journal: ", failure.getSuppressed());
 
-        assertThat(finds).hasSize(2);
-        assertThat(finds)
-                .map(find -> find.getMessage().split("  Page   ", -1)[1])
-                .doesNotHaveDuplicates();
-        for (Throwable find : finds) {
-            assertThat(Files.readString(Path.of(noted(find, "File with the whole journal: "))))
-                    .contains(find.getMessage().contains("INCR of key coats") ? "coats" : "hats");
+        assertThat(after("  Page   ", failure)).hasSize(2).doesNotHaveDuplicates();
+        assertThat(journals).hasSize(2).doesNotHaveDuplicates();
+        for (int index = 0; index < 2; index++) {
+            assertThat(Files.readString(Path.of(journals.get(index))))
+                    .contains(faults.get(index).contains("coats") ? "coats" : "hats");
         }
     }
 
-    private static String noted(Throwable find, String label) {
-        return Stream.of(find.getSuppressed())
-                .flatMap(note -> note.getMessage().lines())
+    private static List<String> after(String label, Throwable... failures) {
+        return Stream.of(failures)
+                .flatMap(each -> each.getMessage().lines())
                 .filter(line -> line.startsWith(label))
                 .map(line -> line.substring(label.length()))
-                .findFirst()
-                .orElseThrow();
+                .toList();
     }
 
     @EmbeddedRedis(cluster = false)

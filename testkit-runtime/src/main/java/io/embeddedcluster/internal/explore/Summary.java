@@ -250,6 +250,12 @@ public record Summary(
                 .forEach(row -> lines.add("Find: " + Find.inSummary(row.failure())));
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
+        return String.join("\n", lines) + "\n" + table();
+    }
+
+    /** {@return the last part of the {@link #text}} */
+    public String table() {
+        List<String> lines = new ArrayList<>();
         rows.stream()
                 .collect(Collectors.groupingBy(Row::moment, LinkedHashMap::new, Collectors.toList()))
                 .forEach((moment, ofMoment) -> {
@@ -257,7 +263,7 @@ public record Summary(
                     byResult(ofMoment)
                             .forEach((result, some) -> lines.add("  " + result.words() + ": " + faults(some)));
                 });
-        return String.join("\n", lines) + "\n";
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     private static Map<Result, List<Row>> byResult(List<Row> some) {

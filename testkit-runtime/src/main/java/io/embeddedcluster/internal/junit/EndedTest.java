@@ -125,7 +125,7 @@ final class EndedTest {
     /**
      * Explores some tests, and publishes their summaries.
      *
-     * @return the first failure; the other failures are its suppressed exceptions
+     * @return one failure with all finds
      */
     static Optional<AssertionError> exploreAll(List<EndedTest> tests, ExtensionContext reporter) {
         List<AssertionError> failures = new ArrayList<>();
@@ -135,8 +135,21 @@ final class EndedTest {
             test.resultAsFirstOf(tests.size() - index, failures)
                     .ifPresent(explored -> test.publish(explored, reporter, failures));
         }
-        failures.stream().skip(1).forEach(other -> failures.get(0).addSuppressed(other));
-        return failures.stream().findFirst();
+        return failures.size() > 1
+                ? Optional.of(together(failures))
+                : failures.stream().findFirst();
+    }
+
+    /** JUnit allows a class only one failure, and build tools show only its message. */
+    private static AssertionError together(List<AssertionError> failures) {
+        AssertionError all =
+                new AssertionError(failures.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")));
+        all.setStackTrace(failures.get(0).getStackTrace());
+        failures.stream()
+                .flatMap(failure ->
+                        Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed())))
+                .forEach(all::addSuppressed);
+        return all;
     }
 
     /** {@return empty if the test uses no cluster after all} */

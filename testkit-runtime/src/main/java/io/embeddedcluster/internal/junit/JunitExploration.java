@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.explore.Exploration;
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.internal.explore.Explored;
 import io.embeddedcluster.internal.explore.ResultFiles;
+import io.embeddedcluster.internal.explore.Summary;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.suite.Budget;
 import io.embeddedcluster.internal.explore.suite.Suite;
@@ -125,7 +126,9 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
      */
     void publish(Explored explored, ExtensionContext reporter) {
         String text = explored.write(files(), NewExplorations::add);
-        System.out.println(text); // many tests have no logger
+        Summary summary = explored.summary();
+        // Many tests have no logger. The long table would hide a find, and the page has it too.
+        System.out.println(summary.hasFinds(spec.failures()) ? text.replace(summary.table(), "") : text);
         reporter.publishReportEntry("exploration", text);
     }
 }

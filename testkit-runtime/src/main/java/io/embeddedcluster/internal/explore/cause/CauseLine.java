@@ -38,8 +38,8 @@ final class CauseLine {
     /** The steps of all clients until the failure, oldest first. */
     private final List<Step> steps;
 
-    /* @param harm the difference that the first line of the find has
-     **
+    /**
+     * @param harm the difference that the first line of the find has
      * @param reason what a check says about its message
      * @param deaths one sentence for each dead thread of an instance
      * @param failure the text with which the test has failed

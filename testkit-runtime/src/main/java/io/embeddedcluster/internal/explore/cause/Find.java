@@ -10,8 +10,10 @@ import io.embeddedcluster.internal.explore.trial.Coverage;
 import io.embeddedcluster.internal.explore.trial.Dismissal;
 import io.embeddedcluster.internal.explore.trial.FailedTest;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -72,6 +74,7 @@ public record Find(FailedTest failed, FindKind kind, String line, List<String> d
                                 .map(page -> "\n  Page   " + page)
                                 .orElse("") + "\n",
                 failed.exception());
+        Causes.of(failed.exception()).forEach(Find::cutBelowTest);
         report.setStackTrace(failed.exception().getStackTrace());
         return report;
     }
@@ -104,6 +107,14 @@ public record Find(FailedTest failed, FindKind kind, String line, List<String> d
                 ? code + held
                         + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
                 : code + held;
+    }
+
+    /** The frames of two JUnits and of the exploration would fill the console. */
+    private static void cutBelowTest(Throwable failure) {
+        StackTraceElement[] stack = failure.getStackTrace();
+        TestStack.testMethod(stack)
+                .ifPresent(method -> failure.setStackTrace(
+                        Arrays.copyOf(stack, List.of(stack).indexOf(method) + 1)));
     }
 
     /** A summary has no stack trace. */
