@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -137,12 +139,47 @@ class EmbeddedKafkaTest {
         assertThat(Build.of(MisspelledTestCase.class, Map.of()).failures)
                 .singleElement()
                 .asString()
-                .contains("num.partitons", "-Dembeddedcluster.dropIn=false");
+                .contains("dropIn.ignore=num.partitons", "-Dembeddedcluster.dropIn=false");
     }
 
     @EmbeddedKafka(brokerProperties = "num.partitons=3")
     static class MisspelledTestCase {
         @Test
         void test() {}
+    }
+
+    @Test
+    void brokerIsLikeThatOfSpring() {
+        requirePassed(LikeSpringTestCase.class, 2);
+    }
+
+    @EmbeddedKafka(topics = "orders", partitions = 1, brokerProperties = "auto.offset.reset=earliest")
+    static class LikeSpringTestCase {
+        private final boolean isKafka3 = SpringBootVersion.getVersion().startsWith("3.");
+
+        @Test
+        void clientComesBackAfterARestart(EmbeddedKafkaBroker broker) throws Exception {
+            Orders.sendAround(broker.getBrokersAsString(), () -> {
+                broker.destroy();
+                assertThat(System.getProperty("spring.embedded.kafka.brokers") == null)
+                        .isEqualTo(isKafka3);
+                broker.afterPropertiesSet();
+            });
+            assertThat(DropIn.<Cluster>clusterOf(broker).records("orders")).hasSize(1);
+        }
+
+        @Test
+        void classAndReleaseAreThoseOfTheProject(EmbeddedKafkaBroker broker) throws Exception {
+            assertThat(broker.getClass().getSuperclass().getSimpleName())
+                    .isEqualTo(isKafka3 ? "EmbeddedKafkaZKBroker" : "EmbeddedKafkaKraftBroker");
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.getBrokersAsString()))) {
+                assertThat(admin.describeFeatures()
+                                .featureMetadata()
+                                .get()
+                                .finalizedFeatures()
+                                .containsKey("group.version"))
+                        .isEqualTo(!isKafka3);
+            }
+        }
     }
 }

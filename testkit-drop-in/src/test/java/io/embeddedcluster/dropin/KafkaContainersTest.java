@@ -94,7 +94,7 @@ class KafkaContainersTest {
                         .withEnv("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP", "PLAINTEXT:SASL_PLAINTEXT,BROKER:PLAINTEXT")
                         .start())
                 .rootCause()
-                .hasMessageContaining("the protocol SASL_PLAINTEXT");
+                .hasMessageContaining("SASL with GSSAPI");
         assertThatThrownBy(() -> new KafkaContainer("apache/kafka:3.8.0")
                         .withEnv("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:9094,2@b:9094")
                         .start())

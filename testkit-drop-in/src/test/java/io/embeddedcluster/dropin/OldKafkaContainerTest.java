@@ -1,8 +1,10 @@
 package io.embeddedcluster.dropin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,9 +32,9 @@ class OldKafkaContainerTest {
             try (KafkaContainer refused = new KafkaContainer(image)
                     .withNetwork(network)
                     .withExternalZookeeper("zookeeper:2181")
-                    .withEnv("KAFKA_CONTROLLER_QUORUM_VOTERS", "1@a:1,2@b:1")) {
+                    .withEnv("KAFKA_NUM_PARTITIONS", "many")) {
                 // The ZooKeeper must be free for the next broker.
-                assertThatThrownBy(refused::start).hasStackTraceContaining("several containers");
+                assertThatThrownBy(refused::start).hasStackTraceContaining("num.partitions");
             }
             for (var kafka : List.of(
                     new KafkaContainer(image),
@@ -44,5 +46,30 @@ class OldKafkaContainerTest {
                 }
             }
         }
+    }
+
+    @Test
+    void containersOfOneZooKeeperAreOneCluster() throws Exception {
+        WithoutDocker.assume();
+        try (Network network = Network.newNetwork();
+                GenericContainer<?> zookeeper = new GenericContainer<>("confluentinc/cp-zookeeper:7.4.0")
+                        .withNetwork(network)
+                        .withNetworkAliases("zookeeper");
+                KafkaContainer one = member(network, 1);
+                KafkaContainer other = member(network, 2)) {
+            Stream.of(zookeeper, one, other).forEach(GenericContainer::start);
+            assertThat(Containers.shell(zookeeper, "zookeeper-shell localhost:2181 ls /brokers/ids | tail -1"))
+                    .isEqualTo("[1, 2]\n");
+            Orders.requireServed(one, other.getBootstrapServers());
+            assertThatThrownBy(member(network, 2)::start)
+                    .hasStackTraceContaining("the node id 2 in several containers");
+        }
+    }
+
+    private static KafkaContainer member(Network network, int id) {
+        return new KafkaContainer(DockerImageName.parse("confluentinc/cp-kafka:7.4.0"))
+                .withNetwork(network)
+                .withExternalZookeeper("zookeeper:2181")
+                .withEnv("KAFKA_BROKER_ID", Integer.toString(id));
     }
 }

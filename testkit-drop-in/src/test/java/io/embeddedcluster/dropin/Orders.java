@@ -26,4 +26,16 @@ final class Orders {
         assertThat(cluster.records("orders")).hasSize(1);
         return cluster;
     }
+
+    /** One producer sends before and after an outage. */
+    static void sendAround(String servers, Runnable outage) throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "metadata.recovery.strategy", "none"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>("orders", "a coat")).get();
+            outage.run();
+            producer.send(new ProducerRecord<>("orders", "a hat")).get();
+        }
+    }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.dropin;
 
+import static io.embeddedcluster.dropin.Containers.client;
+import static io.embeddedcluster.dropin.Containers.redis;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,18 +49,10 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class OtherContainersTest {
     private static final int SHORT_MILLIS = 300;
 
-    private static GenericContainer<?> redis() {
-        return new GenericContainer<>("redis:7-alpine").withExposedPorts(6379);
-    }
-
     private static GenericContainer<?> redisAt(int port) {
         GenericContainer<?> redis = redis();
         redis.setPortBindings(List.of(port + ":6379"));
         return redis;
-    }
-
-    private static Jedis client(GenericContainer<?> redis) {
-        return new Jedis(redis.getHost(), redis.getMappedPort(6379));
     }
 
     @Test
@@ -152,22 +146,24 @@ class OtherContainersTest {
                 .hasMessageContaining("does not serve the image mongo:8, and there is no Docker");
         try (GenericContainer<?> redis = redis()) {
             redis.start();
-            assertThatThrownBy(() -> redis.execInContainer("redis-cli", "flushall"))
-                    .hasMessageContaining("the command [redis-cli, flushall]");
+            assertThatThrownBy(() -> redis.execInContainer("redis-benchmark", "-q"))
+                    .hasMessageContaining("the command [redis-benchmark, -q]");
         }
     }
 
     @Test
-    void toxiproxyReachesAContainerByItsAlias() throws IOException {
+    void toxiproxyReachesAContainerByItsAliasAlsoIfItStartsLater() throws IOException {
         WithoutDocker.assume();
         try (Network network = Network.newNetwork();
                 GenericContainer<?> redis = redis().withNetwork(network).withNetworkAliases("cache");
                 ToxiproxyContainer toxiproxy =
                         new ToxiproxyContainer("ghcr.io/shopify/toxiproxy:2.5.0").withNetwork(network)) {
-            redis.start();
             toxiproxy.start();
             Proxy proxy = new ToxiproxyClient(toxiproxy.getHost(), toxiproxy.getControlPort())
                     .createProxy("cache", "0.0.0.0:8666", "cache:6379");
+            assertThatThrownBy(() -> new Jedis(toxiproxy.getHost(), toxiproxy.getMappedPort(8666)).ping())
+                    .isInstanceOf(JedisConnectionException.class);
+            redis.start();
 
             try (Jedis client = new Jedis(toxiproxy.getHost(), toxiproxy.getMappedPort(8666))) {
                 assertThat(client.ping()).isEqualTo("PONG");
@@ -235,7 +231,7 @@ class OtherContainersTest {
                         .exchangeDeclare("later", "x-delayed-message", true, false, Map.of("x-delayed-type", "direct"));
             }
             for (String command : List.of(
-                    "rabbitmqctl add_user shop s3cr3t",
+                    "rabbitmqctl authenticate_user shop s3cr3t",
                     "rabbitmqadmin -p s3cr3t declare user name=shop password=s3cr3t")) {
                 assertThatThrownBy(() -> rabbit.execInContainer(command.split(" ", -1)))
                         .hasMessageContaining("the command")
@@ -265,7 +261,8 @@ class OtherContainersTest {
     @Tag("slow")
     void brokersOfJmsAreServed() throws IOException {
         for (GenericContainer<?> broker : List.of(
-                new ArtemisContainer("apache/activemq-artemis:2.30.0-alpine"),
+                new ArtemisContainer("apache/activemq-artemis:2.30.0-alpine")
+                        .withEnv("EXTRA_ARGS", "--nio --http-host 0.0.0.0"),
                 new ActiveMQContainer("apache/activemq-classic:5.18.3"))) {
             try (broker) {
                 broker.start();

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.testcontainers.containers.PostgreSQLContainer;
+import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.images.builder.Transferable;
 
 /** Without Docker, the programs of PostgreSQL come from the class path. */
@@ -202,6 +203,37 @@ class PostgresContainerTest {
                     .withCommand(command)
                     .withCopyToContainer(Transferable.of("echo"), "/docker-entrypoint-initdb.d/" + script);
             assertThatThrownBy(container::start).hasStackTraceContaining(reason);
+        }
+    }
+
+    @Test
+    void psqlRunsAndErrorsOfAnOlderServerSaySo() throws Exception {
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:99")) {
+            container
+                    .waitingFor(Wait.forSuccessfulCommand("pg_isready -U $POSTGRES_USER || exit 1"))
+                    .start();
+            container.copyFileToContainer(
+                    Transferable.of(
+                            "create table stock (item text, amount int);\ninsert into stock values ('a coat', 3);"),
+                    "/tmp/stock.sql");
+            assertThat(Containers.shell(
+                            container, "psql -U test -v ON_ERROR_STOP=1 -f /tmp/stock.sql -c 'select * from stock'"))
+                    .isEqualTo(
+                            "CREATE TABLE\nINSERT 0 1\n  item  | amount \n--------+--------\n a coat |      3\n(1 row)\n\n");
+            assertThat(Containers.shell(container, "psql -U test -tAc 'select * from stock'"))
+                    .isEqualTo("a coat|3\n");
+            assertThat(container
+                            .execInContainer("psql", "-U", "test", "-d", "none", "-c", "")
+                            .getExitCode())
+                    .isEqualTo(2);
+            String hint = "testkit-drop-in serves postgres:99 as PostgreSQL";
+            assertThat(container
+                            .execInContainer("psql", "-U", "test", "-c", "foresee")
+                            .getStderr())
+                    .contains("syntax error", hint);
+            assertThatThrownBy(() -> connect(container.getJdbcUrl(), "test").execute("select foresee()"))
+                    .rootCause()
+                    .hasMessageContainingAll("No function matches", hint);
         }
     }
 }

@@ -20,10 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -166,9 +169,10 @@ class RealDockerTest {
         assertThat(home).isEmptyDirectory();
     }
 
-    @Test
-    void settingSendsAllImagesToDocker() throws Exception {
-        assertThat(run(Program.class, "-Dembeddedcluster.dropIn=false")).doesNotContain("testkit-drop-in");
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "explore"})
+    void settingSendsAllImagesToDocker(String value) throws Exception {
+        assertThat(run(Program.class, "-Dembeddedcluster.dropIn=" + value)).doesNotContain("testkit-drop-in");
         assertThat(created).containsExactly("redis:7.0", "mongo:8", "redis:7.1", "redis:7.2");
     }
 
@@ -182,6 +186,30 @@ class RealDockerTest {
                             "postgres:16 runs in Docker, behind a link.",
                             "volumes=0 linked=true table=null",
                             "volumes=1 linked=true table=orders");
+        }
+    }
+
+    @Test
+    void settingsAndTagsChooseBetweenDockerAndOurServers() throws Exception {
+        assertThat(run(
+                        ChoiceProgram.class,
+                        "-Dembeddedcluster.dropIn=explore",
+                        "-Dembeddedcluster.explore=true",
+                        "-Dembeddedcluster.dropIn.docker=rabbitmq"))
+                .contains(
+                        "redis:7.0 is served", "redis:8 goes to Docker", "-Dembeddedcluster.dropIn.ignore=tcp-backlog");
+        assertThat(created).containsExactly("redis:8", "rabbitmq:4", "redis:7.1");
+    }
+
+    static final class ChoiceProgram {
+        private ChoiceProgram() {}
+
+        public static void main(String[] arguments) {
+            // Other tests of this class path ask for the clusters of their containers.
+            System.setProperty("java.class.path", "");
+            TestExecutionListener unusedAsInABuild = new DropInListener();
+            Stream.of("redis:7.0", "redis:8", "rabbitmq:4").forEach(image -> new GenericContainer<>(image).start());
+            new GenericContainer<>("redis:7.1").withCommand("--tcp-backlog 64").start();
         }
     }
 }

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.kafka.wire.message.MetadataResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -20,11 +21,17 @@ import java.util.function.IntConsumer;
  *
  * @param host the host of all brokers
  * @param ports the port of each broker; the key is the node id
+ * @param isByPort whether the key is the port that a broker names instead, which differs between its listeners
  */
-public record AdvertisedAddresses(String host, Map<Integer, Integer> ports) {
+public record AdvertisedAddresses(String host, Map<Integer, Integer> ports, boolean isByPort) {
 
     public AdvertisedAddresses {
-        ports = Map.copyOf(ports);
+        ports = Collections.unmodifiableMap(ports); // an open connection must learn of a broker that joins later
+    }
+
+    /** Gives each node id one port. */
+    public AdvertisedAddresses(String host, Map<Integer, Integer> ports) {
+        this(host, Map.copyOf(ports), false);
     }
 
     /** {@return the response with replaced addresses; empty if it contains no address} */
@@ -43,24 +50,33 @@ public record AdvertisedAddresses(String host, Map<Integer, Integer> ports) {
 
     private WireMessage translate(MetadataResponse response) {
         response.brokers()
-                .forEach(broker ->
-                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.nodeId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         return response;
     }
 
     private WireMessage translate(DescribeClusterResponse response) {
         response.brokers()
-                .forEach(broker ->
-                        where(broker.brokerId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.brokerId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         return response;
     }
 
     private WireMessage translate(FindCoordinatorResponse response) {
         response.coordinators()
-                .forEach(broker ->
-                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.nodeId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         if (!response.host().isEmpty()) { // up to version 3
-            where(response.nodeId(), port -> response.host(host).port(port));
+            where(
+                    response.nodeId(),
+                    response.port(),
+                    port -> response.host(host).port(port));
         }
         return response;
     }
@@ -68,33 +84,41 @@ public record AdvertisedAddresses(String host, Map<Integer, Integer> ports) {
     /** KIP-951: a broker that is not the leader returns the address of the leader. */
     private Optional<WireMessage> translate(ProduceResponse response) {
         response.nodeEndpoints()
-                .forEach(broker ->
-                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.nodeId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         return response.nodeEndpoints().isEmpty() ? Optional.empty() : Optional.of(response);
     }
 
     private Optional<WireMessage> translate(FetchResponse response) {
         response.nodeEndpoints()
-                .forEach(broker ->
-                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.nodeId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         return response.nodeEndpoints().isEmpty() ? Optional.empty() : Optional.of(response);
     }
 
     private Optional<WireMessage> translate(ShareFetchResponse response) {
         response.nodeEndpoints()
-                .forEach(broker ->
-                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.nodeId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         return response.nodeEndpoints().isEmpty() ? Optional.empty() : Optional.of(response);
     }
 
     private Optional<WireMessage> translate(ShareAcknowledgeResponse response) {
         response.nodeEndpoints()
-                .forEach(broker ->
-                        where(broker.nodeId(), port -> broker.host(host).port(port)));
+                .forEach(broker -> where(
+                        broker.nodeId(),
+                        broker.port(),
+                        port -> broker.host(host).port(port)));
         return response.nodeEndpoints().isEmpty() ? Optional.empty() : Optional.of(response);
     }
 
-    private void where(int nodeId, IntConsumer change) {
-        Optional.ofNullable(ports.get(nodeId)).ifPresent(change::accept);
+    private void where(int nodeId, int ownPort, IntConsumer change) {
+        Optional.ofNullable(ports.get(isByPort ? ownPort : nodeId)).ifPresent(change::accept);
     }
 }

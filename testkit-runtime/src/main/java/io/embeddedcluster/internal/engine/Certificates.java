@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
+import javax.net.ssl.SSLContext;
+
 /** The TLS certificates of the nodes of a cluster. Threading: any thread but an event loop. */
 public interface Certificates {
 
@@ -16,4 +18,11 @@ public interface Certificates {
      * @throws IllegalStateException if the node has no certificate
      */
     InjectedFault renew(String node);
+
+    /**
+     * Makes a node use the keys and the trust of the user from now on.
+     *
+     * @throws IllegalStateException if the node has no certificate
+     */
+    void use(String node, SSLContext keys);
 }

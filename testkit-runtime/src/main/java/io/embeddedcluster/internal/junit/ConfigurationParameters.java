@@ -32,6 +32,15 @@ public final class ConfigurationParameters {
     /** Whether testkit-drop-in serves containers and {@code @EmbeddedKafka}. */
     public static final String DROP_IN = "embeddedcluster.dropIn";
 
+    /** The images that always run in Docker. */
+    public static final String DROP_IN_DOCKER = DROP_IN + ".docker";
+
+    /** The parts of containers that have no effect, and the images that start empty without Docker. */
+    public static final String DROP_IN_IGNORE = DROP_IN + ".ignore";
+
+    /** Whether the brokers in Docker get links. */
+    public static final String DROP_IN_LINKS = DROP_IN + ".links";
+
     /** Whether databases get their links without a request of the test. */
     public static final String SQL_LINKS = "embeddedcluster.sql.links";
 
@@ -93,6 +102,9 @@ public final class ConfigurationParameters {
         names.addAll(List.of(
                 seed,
                 DROP_IN,
+                DROP_IN_DOCKER,
+                DROP_IN_IGNORE,
+                DROP_IN_LINKS,
                 SQL_LINKS,
                 EXPLORE,
                 ExplorationSpec.SECONDS,

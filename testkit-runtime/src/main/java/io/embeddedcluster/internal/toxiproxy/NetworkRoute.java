@@ -27,7 +27,7 @@ final class NetworkRoute implements Route {
     @Override
     public String open(String listen, String upstream) {
         String resolved = resolve(listen, upstream);
-        network.bind(HostPort.portOf(listen), Optional.of(relay.open("", network.locate(upstream))));
+        network.bind(HostPort.portOf(listen), Optional.of(relay.follow(() -> network.find(upstream))));
         port = OptionalInt.of(HostPort.portOf(listen));
         return resolved;
     }

@@ -4,12 +4,8 @@ import java.util.Optional;
 
 /** The network in which a Toxiproxy server seems to run, if this is not the network of this machine. Threading: any thread. */
 public interface ProxyNetwork {
-    /**
-     * Returns the address on this machine for an address of the network.
-     *
-     * @throws IllegalArgumentException if the network has no such address
-     */
-    String locate(String upstream);
+    /** {@return the address on this machine for an address of the network; empty while no server has it} The method must not wait. */
+    Optional<String> find(String upstream);
 
     /**
      * Leads a port of the network to a proxy.

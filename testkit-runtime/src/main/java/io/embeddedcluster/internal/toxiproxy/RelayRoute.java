@@ -5,6 +5,8 @@ import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.host.live.Relay.RelayToxic;
 import io.embeddedcluster.internal.journal.Log;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A proxy from a port of this JVM to any address. */
 final class RelayRoute implements Route {
@@ -27,6 +29,12 @@ final class RelayRoute implements Route {
     @Override
     public String open(String listen, String upstream) {
         return relay.open(listen, upstream);
+    }
+
+    /** Opens any free port. As in Toxiproxy, the upstream need not exist before a client connects. */
+    String follow(Supplier<Optional<String>> upstream) {
+        relay.follow(upstream);
+        return relay.open("");
     }
 
     @Override

@@ -26,14 +26,15 @@ import io.embeddedcluster.internal.engine.kafka.Transactions;
 import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
-import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.judge.check.ClusterCheck;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -48,6 +49,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     private final EmbeddedNodes running;
     private final List<NodeControl> brokers = new CopyOnWriteArrayList<>();
+    private OptionalInt nextBrokerId = OptionalInt.empty();
     private final List<QuorumNodeControl> quorum = new CopyOnWriteArrayList<>();
     private final BrokerTopics topics;
     private final BrokerGroups groups;
@@ -100,10 +102,16 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public synchronized NodeControl addBroker() {
         requireRoom("brokers", brokers.size(), ClusterPlan.MAX_BROKERS);
-        NodeSlot<BrokerProgram> slot = running.addBroker();
-        NodeControl added = new SlotControl(running.brokerIds().get(brokers.size()), slot);
+        int id = nextBrokerId.orElse(Collections.max(running.brokerIds()) + 1);
+        nextBrokerId = OptionalInt.empty();
+        NodeControl added = new SlotControl(id, running.addBroker(id));
         brokers.add(added);
         return added;
+    }
+
+    /** Gives the next added broker a free node id of the caller's choice. */
+    public synchronized void chooseNextBrokerId(int id) {
+        nextBrokerId = OptionalInt.of(id);
     }
 
     @Override

@@ -237,8 +237,7 @@ public final class EmbeddedNodes {
      *
      * @throws EngineException if the broker does not start, or is not registered in time
      */
-    public synchronized NodeSlot<BrokerProgram> addBroker() {
-        int id = brokers.lastKey() + 1;
+    public synchronized NodeSlot<BrokerProgram> addBroker(int id) {
         NodeSlot<BrokerProgram> added = brokerSlot(id);
         brokers.put(id, added);
         return startAdded(added, () -> brokers.remove(id), () -> {

@@ -21,6 +21,9 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
     /** The name of {@link BrokerConfig#ZOOKEEPER_SESSION_TIMEOUT} in a KRaft cluster. A test can use either name. */
     public static final String KRAFT_SESSION_TIMEOUT = "broker.session.timeout.ms";
 
+    /** With this key among the configs, further brokers will join. So a topic of the coordinators may need more brokers than the cluster has. */
+    public static final String WILL_GROW = "io.embeddedcluster.internal.will.grow";
+
     private static final Pattern OF_ONE = Pattern.compile("broker-([0-9]{1,3})\\.(.+)");
 
     /** The configs for the numbers of replicas of the coordinators' topics. */
@@ -42,6 +45,7 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
      */
     public static BrokerConfigs of(List<Integer> ids, Map<String, String> asSet) {
         Map<String, String> config = withOneSessionTimeout(asSet);
+        int mostBrokers = config.remove(WILL_GROW) == null ? ids.size() : Integer.MAX_VALUE;
         Map<String, String> ofAll = new TreeMap<>(config);
         ofAll.keySet().removeIf(key -> OF_ONE.matcher(key).matches());
         SortedMap<Integer, Map<String, String>> ofEach = new TreeMap<>();
@@ -71,7 +75,7 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         });
         SortedMap<Integer, BrokerConfig> byId = new TreeMap<>();
         ofEach.forEach((id, its) -> byId.put(id, BrokerConfig.of(its)));
-        byId.values().forEach(its -> requireEnough(ids.size(), its));
+        byId.values().forEach(its -> requireEnough(mostBrokers, its));
         for (BrokerConfig its : byId.values()) {
             if (its.explicit(AuthorizerConfig.SUPER_USERS).isPresent()
                     || its.explicit(AuthorizerConfig.ALLOW_EVERYONE).isPresent()) {

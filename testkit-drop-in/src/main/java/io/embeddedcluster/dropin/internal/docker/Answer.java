@@ -2,19 +2,23 @@ package io.embeddedcluster.dropin.internal.docker;
 
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.google.gson.Gson;
-import com.google.gson.JsonObject;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.embeddedcluster.dropin.internal.command.Output;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** A response of the Docker API. */
 final class Answer implements DockerHttpClient.Response {
     private static final byte STANDARD_OUTPUT = 1;
+    private static final byte STANDARD_ERROR = 2;
     private static final int FRAME_HEAD_BYTES = 8;
 
     private final int status;
@@ -35,11 +39,20 @@ final class Answer implements DockerHttpClient.Response {
     }
 
     /** Reads and closes a response of the real Docker. */
-    static JsonObject read(DockerHttpClient.Response response) {
+    static JsonElement read(DockerHttpClient.Response response) {
         try (response) {
-            return JsonParser.parseReader(new InputStreamReader(response.getBody(), StandardCharsets.UTF_8))
-                    .getAsJsonObject();
+            return JsonParser.parseReader(new InputStreamReader(response.getBody(), StandardCharsets.UTF_8));
         }
+    }
+
+    /** {@return a response of the real Docker, whose body a function has seen and perhaps changed; a failure stays as it is} */
+    static DockerHttpClient.Response with(DockerHttpClient.Response response, Consumer<JsonElement> use) {
+        if (response.getStatusCode() >= 300) {
+            return response;
+        }
+        JsonElement body = read(response);
+        use.accept(body);
+        return text(body.toString());
     }
 
     static Answer done() {
@@ -51,21 +64,31 @@ final class Answer implements DockerHttpClient.Response {
         return new Answer(500, message.getBytes(StandardCharsets.UTF_8));
     }
 
+    static Answer conflict(String message) {
+        return new Answer(409, message.getBytes(StandardCharsets.UTF_8));
+    }
+
     static Answer notFound() {
         return new Answer(404, "testkit-drop-in has no such object".getBytes(StandardCharsets.UTF_8));
     }
 
-    /** {@return the output of a process, as one frame} */
-    static Answer output(String text) {
+    /** {@return the output of a process, as one frame for each stream} */
+    static Answer output(Output output) {
+        ByteArrayOutputStream frames = new ByteArrayOutputStream();
+        addFrame(frames, STANDARD_OUTPUT, output.out());
+        addFrame(frames, STANDARD_ERROR, output.err());
+        return new Answer(200, frames.toByteArray());
+    }
+
+    private static void addFrame(ByteArrayOutputStream frames, byte stream, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return new Answer(
-                200,
-                ByteBuffer.allocate(FRAME_HEAD_BYTES + bytes.length)
-                        .put(STANDARD_OUTPUT)
-                        .position(4)
-                        .putInt(bytes.length)
-                        .put(bytes)
-                        .array());
+        if (bytes.length > 0) {
+            frames.writeBytes(ByteBuffer.allocate(FRAME_HEAD_BYTES)
+                    .put(stream)
+                    .putInt(4, bytes.length)
+                    .array());
+            frames.writeBytes(bytes);
+        }
     }
 
     @Override

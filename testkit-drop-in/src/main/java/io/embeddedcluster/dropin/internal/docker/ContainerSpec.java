@@ -4,6 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.embeddedcluster.dropin.internal.image.DatabaseImage;
 import io.embeddedcluster.dropin.internal.image.ImageName;
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the request with which Testcontainers creates a container. */
+/** Reads the request with which Testcontainers creates a container, or a command inside a container. */
 record ContainerSpec(JsonObject json) {
 
     ImageName image() {
@@ -75,11 +77,27 @@ record ContainerSpec(JsonObject json) {
         return ports;
     }
 
-    boolean hasNetwork() {
+    String network() {
         return at("HostConfig", "NetworkMode")
                 .map(JsonElement::getAsString)
-                .filter(mode -> !mode.matches("default|bridge|"))
-                .isPresent();
+                .filter(mode -> !mode.matches("default|"))
+                .orElse("bridge");
+    }
+
+    boolean hasNetwork() {
+        return !network().equals("bridge");
+    }
+
+    boolean isOnHost() {
+        return network().equals("host");
+    }
+
+    Optional<String> hostName() {
+        return at("Hostname").map(JsonElement::getAsString).filter(name -> !name.isEmpty());
+    }
+
+    Map<String, JsonElement> labels() {
+        return members("Labels");
     }
 
     /** {@return false if the data can be older than the container, or can serve other JVMs: in a volume, or in a container for reuse} */
@@ -105,13 +123,23 @@ record ContainerSpec(JsonObject json) {
         Map<String, byte[]> files = new LinkedHashMap<>();
         for (String bind : texts("HostConfig", "Binds")) {
             Matcher parts = Pattern.compile("(.+):(/[^:]*)(:[\\w,]+)?").matcher(bind);
-            boolean hasScripts = parts.matches() && parts.group(2).matches(DatabaseImage.SCRIPTS + "/?");
-            if (!hasScripts && (!parts.matches() || !Files.isRegularFile(Path.of(parts.group(1))))) {
-                throw new IllegalArgumentException("the volume " + bind + " (expected: a single config file)");
+            String target = parts.matches() ? parts.group(2) : bind;
+            if (Settings.ignores(target)) {
+                continue;
+            }
+            boolean isFolder = target.matches("(" + DatabaseImage.SCRIPTS + "|/etc/kafka/secrets)/?");
+            if (!parts.matches()
+                    || !(isFolder
+                            ? Files.exists(Path.of(parts.group(1)))
+                            : Files.isRegularFile(Path.of(parts.group(1))))) {
+                throw new RefusedPartException(
+                        "the volume " + bind + " (expected: a single config file)", List.of(target));
             }
             try (Stream<Path> bound = Files.walk(Path.of(parts.group(1)), 1)) {
                 for (Path file : bound.filter(Files::isRegularFile).toList()) {
-                    files.put(parts.group(2) + (hasScripts ? "/" + file.getFileName() : ""), Files.readAllBytes(file));
+                    files.put(
+                            isFolder ? target.replaceFirst("/?$", "/") + file.getFileName() : target,
+                            Files.readAllBytes(file));
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -1,5 +1,7 @@
 package io.embeddedcluster.dropin.internal.docker;
 
+import io.embeddedcluster.dropin.internal.command.Invocation;
+import io.embeddedcluster.dropin.internal.command.Output;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.dropin.internal.image.Images;
 import io.embeddedcluster.dropin.internal.image.Recipe;
@@ -7,23 +9,26 @@ import io.embeddedcluster.dropin.internal.image.Servers;
 import io.embeddedcluster.dropin.internal.image.Surroundings;
 import io.embeddedcluster.dropin.internal.served.ForwardedPort;
 import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
-import io.embeddedcluster.internal.junit.cluster.NodeRecovery;
+import io.embeddedcluster.world.RunningCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,11 +37,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One container that the testkit serves. Its published ports last as long as it exists. Threading: any thread. */
 final class ServedContainer implements Surroundings {
-    private final String id = (UUID.randomUUID().toString() + UUID.randomUUID()).replace("-", "");
+    private static final int KILLED = 137;
+
+    private final Identity identity;
+    private final Placement placement;
     private final ContainerSpec spec;
-    private final Function<Recipe, Servers> image;
+
     private final Collection<ServedContainer> all;
     private final Map<String, byte[]> files = new LinkedHashMap<>();
+    private final Map<String, byte[]> laterFiles = new LinkedHashMap<>();
     private final Map<Integer, ForwardedPort> ports = new ConcurrentSkipListMap<>();
 
     /** The changes that the test has made to the running servers. A stand-in gets them too. */
@@ -47,16 +56,27 @@ final class ServedContainer implements Surroundings {
     private String status = "created";
     private Instant startedAt = Instant.EPOCH;
     private int startCount;
+    private int exitCode;
+    private boolean hasStandIn;
+    private Optional<Object> startingTest = Optional.empty();
+
+    /** The event loop of a proxy reads this map. */
+    private volatile Map<Integer, String> addresses = Map.of();
 
     /** @param all the served containers, whose aliases this container can reach */
-    ServedContainer(ContainerSpec spec, Function<Recipe, Servers> image, Collection<ServedContainer> all) {
-        this.spec = spec;
-        this.image = image;
+    ServedContainer(Identity identity, Placement placement, Collection<ServedContainer> all) {
+        this.identity = identity;
+        this.placement = placement;
         this.all = all;
+        spec = identity.spec();
+    }
+
+    Identity identity() {
+        return identity;
     }
 
     String id() {
-        return id;
+        return identity.id();
     }
 
     ImageName image() {
@@ -73,29 +93,50 @@ final class ServedContainer implements Surroundings {
 
     synchronized void receive(Map<String, byte[]> more) {
         if (hasStarted()) {
-            more.forEach((path, content) ->
-                    change(running -> running.receive(path, new String(content, StandardCharsets.UTF_8))));
+            more.forEach((path, content) -> {
+                if (!Settings.ignores(path)) {
+                    Consumer<Servers> change =
+                            running -> running.receive(path, new String(content, StandardCharsets.UTF_8));
+                    change.accept(servers());
+                    changes.add(change);
+                }
+            });
+            laterFiles.putAll(more);
             leadPorts(servers());
         } else {
             files.putAll(more);
         }
     }
 
-    synchronized String execute(List<String> command) {
-        String output = servers().execute(command);
-        changes.add(running -> running.execute(command));
+    /** A stand-in repeats the commands of the setup. The commands of a later test come again with this test. */
+    Output execute(ContainerSpec order) {
+        Function<Servers, Output> command = commandOf(order);
+        Output output = command.apply(servers());
+        synchronized (this) {
+            if (output.exitCode() == 0
+                    && !hasStandIn
+                    && (Served.presentTest().isEmpty() || Served.presentTest().equals(startingTest))) {
+                changes.add(standIn -> {
+                    Output unusedOutput = command.apply(standIn);
+                });
+            }
+        }
         return output;
     }
 
-    private void change(Consumer<Servers> change) {
-        change.accept(servers());
-        changes.add(change);
+    private synchronized Function<Servers, Output> commandOf(ContainerSpec order) {
+        Map<String, String> variables = new HashMap<>(spec.variables());
+        variables.putAll(order.variables());
+        Map<String, byte[]> present = new HashMap<>(files);
+        present.putAll(laterFiles);
+        return running -> running.execute(
+                order.command(), new Invocation.Inside(variables, present, identity.hosts(), running.addresses()));
     }
 
     /** @throws IllegalArgumentException if the image refuses a variable, a file or the command */
     synchronized void start() {
         if (hasStarted()) {
-            servers().cluster().ifPresent(cluster -> new NodeRecovery(cluster).recover());
+            servers().restart();
         } else {
             startFirst();
         }
@@ -103,56 +144,80 @@ final class ServedContainer implements Surroundings {
         status = "running";
         startedAt = Instant.now();
         startCount++;
+        exitCode = 0;
     }
 
     private void startFirst() {
+        Recipe recipe;
         try {
-            if (!Images.isReaper(image())) {
+            if (!Images.isReaper(image()) && !placement.isEmpty(image())) {
                 files.putAll(spec.boundFiles());
             }
-            spec.ports().forEach((port, published) -> ports.put(port, new ForwardedPort(published)));
-            servers = startServers();
+            if (!spec.isOnHost()) {
+                spec.ports().forEach((port, published) -> ports.put(port, new ForwardedPort(published)));
+            }
+            recipe = recipe();
+            servers = placement.start(recipe);
         } catch (RuntimeException refusal) {
             closePorts();
             throw refusal;
         }
-        servers()
-                .cluster()
-                .ifPresent(cluster -> whenRemoved.addAll(
-                        List.of(Served.add(id, cluster), UndeclaredRun.allowRenewal(cluster, this::renew))));
+        if (spec.isOnHost()) {
+            Stream.concat(servers().addresses().keySet().stream(), spec.ports().keySet().stream())
+                    .forEach(port -> ports.computeIfAbsent(port, ForwardedPort::new));
+        }
+        startingTest = Served.presentTest();
+        servers().cluster().ifPresent(this::register);
         if (!Images.isReaper(image())) {
-            Set<Integer> served =
-                    servers().cluster().isPresent() ? servers().addresses().keySet() : ports.keySet();
-            List<Integer> dead = ports.keySet().stream()
-                    .filter(port -> !served.contains(port))
-                    .toList();
-            Served.announce(image() + " is served as " + servers().description()
-                    + (dead.isEmpty() ? "" : ", without the ports " + dead) + ".");
+            announce(recipe);
         }
     }
 
-    private Servers startServers() {
-        return image.apply(new Recipe(image(), spec.command(), spec.variables(), files, this));
+    /** One container cannot renew a cluster of several containers. */
+    private void register(RunningCluster cluster) {
+        Runnable endOfRenewals = UndeclaredRun.allowRenewal(cluster, this::renew);
+        whenRemoved.addAll(List.of(Served.add(id(), cluster), endOfRenewals));
+        if (servers().isShared()) {
+            endOfRenewals.run();
+        }
+    }
+
+    private void announce(Recipe recipe) {
+        Set<Integer> served =
+                servers().cluster().isPresent() ? servers().addresses().keySet() : ports.keySet();
+        List<Integer> dead =
+                ports.keySet().stream().filter(port -> !served.contains(port)).toList();
+        Served.announce(image() + " is served as " + servers().description()
+                + (dead.isEmpty() ? "" : ", without the ports " + dead) + "."
+                + (recipe.tolerated().isEmpty()
+                        ? ""
+                        : " Without effect: " + String.join(", ", recipe.tolerated()) + "."));
+    }
+
+    private Recipe recipe() {
+        return new Recipe(image(), spec.command(), spec.variables(), files, this);
     }
 
     private void leadPorts(Servers target) {
-        Map<Integer, String> addresses = target.addresses();
+        addresses = target.addresses();
         ports.forEach((port, forwarded) -> forwarded.leadTo(Optional.ofNullable(addresses.get(port))));
     }
 
     /** Leads new connections to new servers for one run. The clients of other tests keep their connections and their data. */
     private synchronized Runnable renew() {
         Servers lasting = servers();
-        Servers standIn = startServers();
+        Servers standIn = placement.start(recipe());
         changes.forEach(change -> change.accept(standIn));
-        Runnable removal = Served.add(id, standIn.cluster().orElseThrow());
+        Runnable removal = Served.add(id(), standIn.cluster().orElseThrow());
         servers = standIn;
+        hasStandIn = true;
         leadPorts(standIn);
         return () -> endRenewal(lasting, standIn, removal);
     }
 
     private synchronized void endRenewal(Servers lasting, Servers standIn, Runnable removal) {
         removal.run();
+        hasStandIn = false;
         if (status.equals("removed")) {
             lasting.close();
         } else {
@@ -164,14 +229,18 @@ final class ServedContainer implements Surroundings {
     }
 
     /** An exploration still looks at the cluster of a container that the test method has closed. */
-    synchronized void stop(Consumer<ClusterNode> how) {
+    synchronized void stop(boolean isKill) {
         ports.values().forEach(ForwardedPort::shut);
-        boolean isObserved = servers()
-                .cluster()
-                .flatMap(cluster -> UndeclaredRun.current()
-                        .filter(run -> run.keepsOpen(ClusterParts.of(cluster).engine())))
-                .isPresent();
-        nodes().filter(node -> node.isRunning() && !isObserved).forEach(how);
+        boolean isObserved = !servers().isShared()
+                && servers()
+                        .cluster()
+                        .flatMap(cluster -> UndeclaredRun.current()
+                                .filter(run ->
+                                        run.keepsOpen(ClusterParts.of(cluster).engine())))
+                        .isPresent();
+        nodes().filter(node -> node.isRunning() && !isObserved)
+                .forEach(isKill ? ClusterNode::kill : ClusterNode::shutdown);
+        exitCode = isKill ? KILLED : 0;
         status = "exited";
     }
 
@@ -189,7 +258,10 @@ final class ServedContainer implements Surroundings {
     }
 
     private Stream<? extends ClusterNode> nodes() {
-        return servers().cluster().stream().flatMap(cluster -> cluster.nodes().stream());
+        List<String> own = servers().nodes().stream().map(NodeControl::name).toList();
+        return servers().cluster().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> own.contains(node.name()));
     }
 
     synchronized void remove() {
@@ -208,47 +280,30 @@ final class ServedContainer implements Surroundings {
         return hasStarted() ? (String.join("\n", servers().log()) + "\n").repeat(startCount) : "";
     }
 
-    /** {@return the container as {@code docker inspect} shows it} */
-    synchronized Map<String, Object> inspection() {
-        Map<String, Object> bindings = new LinkedHashMap<>();
-        ports.forEach((port, forwarded) -> bindings.put(
-                port + "/tcp", List.of(Map.of("HostIp", "127.0.0.1", "HostPort", Integer.toString(forwarded.port())))));
-        Map<String, Object> state = Map.of(
-                "Status",
-                status,
-                "Running",
-                status.equals("running") || status.equals("paused"),
-                "Paused",
-                status.equals("paused"),
-                "ExitCode",
-                0,
-                "StartedAt",
-                startedAt.toString(),
-                "FinishedAt",
-                "0001-01-01T00:00:00Z",
-                "Health",
-                Map.of("Status", "healthy"));
-        return Map.of(
-                "Id", id,
-                "Name", "/" + hostName(),
-                "Image", image().toString(),
-                "State", state,
-                "Config",
-                        Map.of(
-                                "Hostname",
-                                hostName(),
-                                "Image",
-                                image().toString(),
-                                "Env",
-                                spec.variables().entrySet().stream()
-                                        .map(Object::toString)
-                                        .toList()),
-                "HostConfig", Map.of(),
-                "NetworkSettings", Map.of("Ports", bindings, "Networks", Map.of()));
+    synchronized ContainerView view() {
+        Map<Integer, Integer> published = new TreeMap<>();
+        if (hasStarted() && servers().namesOwnPorts()) {
+            addresses.values().stream().map(HostPort::portOf).forEach(port -> published.put(port, port));
+        }
+        ports.forEach((port, forwarded) -> published.put(port, forwarded.port()));
+        return new ContainerView(identity, status, exitCode, startedAt, published);
     }
 
-    private String hostName() {
-        return id.substring(0, 12);
+    @Override
+    public boolean hasDocker() {
+        return placement.real().isPresent();
+    }
+
+    @Override
+    public String network() {
+        return spec.network();
+    }
+
+    @Override
+    public Optional<Integer> fixedPort(int port) {
+        return spec.isOnHost()
+                ? Optional.of(port)
+                : Optional.ofNullable(spec.ports().get(port)).filter(number -> number != 0);
     }
 
     @Override
@@ -258,27 +313,26 @@ final class ServedContainer implements Surroundings {
 
     @Override
     public Optional<Integer> publishedPort(int port) {
-        return Optional.ofNullable(ports.get(port)).map(ForwardedPort::port);
+        return Optional.ofNullable(ports.get(port)).map(ForwardedPort::port).or(() -> fixedPort(port));
     }
 
     @Override
-    public String locate(String upstream) {
-        String host = upstream.substring(0, Math.max(0, upstream.lastIndexOf(':')));
+    public Optional<String> find(String upstream) {
+        String host = upstream.replaceFirst(":\\d{1,5}$", "");
+        // Two networks can have the same alias.
         return all.stream()
-                .filter(other -> other.hasStarted()
-                        && (other.spec.aliases().contains(host)
-                                || other.hostName().equals(host)))
-                .map(other -> other.addressOf(HostPort.portOf(upstream)))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the address " + upstream
-                        + " (expected: the network alias and a port of a running container)"));
+                .filter(other -> !host.equals(upstream)
+                        && other.hasStarted()
+                        && other.identity.hosts().contains(host))
+                .sorted(Comparator.comparing(other -> !other.network().equals(network())))
+                .flatMap(other -> other.addressOf(HostPort.portOf(upstream)).stream())
+                .findFirst();
     }
 
-    private @Nullable String addressOf(int port) {
+    private Optional<String> addressOf(int port) {
         return Optional.ofNullable(ports.get(port))
                 .map(ForwardedPort::address)
-                .orElseGet(() -> servers().addresses().get(port));
+                .or(() -> Optional.ofNullable(addresses.get(port)));
     }
 
     @Override

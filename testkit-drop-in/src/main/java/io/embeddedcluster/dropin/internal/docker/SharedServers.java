@@ -1,9 +1,7 @@
 package io.embeddedcluster.dropin.internal.docker;
 
 import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
-import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -26,10 +24,7 @@ final class SharedServers extends ClassLoader {
             boolean isCopy = !getSystemClassLoader()
                     .loadClass(UndeclaredRun.class.getName())
                     .equals(UndeclaredRun.class);
-            return isCopy
-                            && (isOfDevServices()
-                                    || PlatformFile.setting(ConfigurationParameters.EXPLORE)
-                                            .equals(Optional.of("true")))
+            return isCopy && (isOfDevServices() || Settings.isSwitchOn())
                     ? Optional.of(new SharedServers()
                             .loadClass(DropInStrategy.class.getName())
                             .asSubclass(DockerClientProviderStrategy.class)

@@ -1,19 +1,16 @@
 package io.embeddedcluster.dropin.internal.docker;
 
+import static io.embeddedcluster.dropin.internal.docker.ContainerFields.annotation;
+
 import io.embeddedcluster.internal.explore.trial.Causes;
-import java.lang.annotation.Annotation;
+import io.embeddedcluster.internal.junit.StoredResource;
+import io.embeddedcluster.internal.junit.UndeclaredRun;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.TestInstances;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
+import org.opentest4j.TestAbortedException;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -21,37 +18,57 @@ import org.testcontainers.containers.GenericContainer;
  * class runs without Docker only if it has containers in its fields, and the testkit serves all of them.
  */
 public final class SkipWithoutDocker {
-    private static final String ANNOTATIONS = "org.testcontainers.junit.jupiter.";
 
     private SkipWithoutDocker() {}
 
     /** {@return why JUnit must skip a class or a test} */
     public static Optional<String> reason(ExtensionContext context) {
-        List<Class<?>> classes = Stream.<Class<?>>iterate(
-                        context.getRequiredTestClass(),
-                        Objects::nonNull,
-                        type -> Modifier.isStatic(type.getModifiers()) ? null : type.getEnclosingClass())
-                .toList();
-        if (Stream.concat(classes.stream(), context.getTestMethod().stream())
-                        .noneMatch(SkipWithoutDocker::asksForDocker)
-                || RealDocker.find().isPresent()) {
+        if (!applies(context)) {
             return Optional.empty();
         }
-        List<Field> fields = classes.stream()
-                .flatMap(type -> ReflectionSupport.findFields(
-                        type,
-                        field -> GenericContainer.class.isAssignableFrom(field.getType()),
-                        HierarchyTraversalMode.TOP_DOWN)
-                        .stream())
-                .toList();
-        if (fields.isEmpty()) {
+        ContainerFields fields = new ContainerFields(context);
+        if (fields.all().isEmpty()) {
             return Optional.of("there is no Docker, and testkit-drop-in sees no container in the fields of the class");
         }
-        List<Object> instances =
-                context.getTestInstances().map(TestInstances::getAllInstances).orElse(List.of());
-        return fields.stream()
-                .flatMap(field -> refusal(field, instances).stream())
-                .findFirst();
+        // The name of an image asks the Docker API.
+        return fields.all().stream()
+                .flatMap(field ->
+                        refusalOf(() -> fields.read(field).ifPresent(GenericContainer::getDockerImageName)).stream())
+                .findFirst()
+                .or(() -> refusalOf(() -> startEarly(fields)));
+    }
+
+    /** {@return the exception that skips a test instead of a refusal in its own code; otherwise the same failure} */
+    public static Throwable insteadOf(Throwable failure, ExtensionContext context) {
+        return refusalIn(failure)
+                .filter(any -> applies(context))
+                .<Throwable>map(reason -> new TestAbortedException(reason, failure))
+                .orElse(failure);
+    }
+
+    private static boolean applies(ExtensionContext context) {
+        return Stream.concat(new ContainerFields(context).classes().stream(), context.getTestMethod().stream())
+                        .anyMatch(SkipWithoutDocker::asksForDocker)
+                && RealDocker.find().isEmpty();
+    }
+
+    /** Only its start shows all of a container. Testcontainers takes a running container over, and repeats a start that has failed for another reason. */
+    private static void startEarly(ContainerFields fields) {
+        if (UndeclaredRun.current().isEmpty()
+                && fields.classes().stream()
+                        .anyMatch(type -> annotation(type, "Testcontainers").isPresent())) {
+            fields.dropIgnoredWaits();
+            for (Field field : fields.managed()) {
+                fields.read(field)
+                        .filter(container -> container.getContainerId() == null)
+                        .ifPresent(container -> {
+                            fields.context()
+                                    .getStore(ExtensionContext.Namespace.create(SkipWithoutDocker.class))
+                                    .put(field, new StoredResource(container::stop));
+                            container.start();
+                        });
+            }
+        }
     }
 
     private static boolean asksForDocker(AnnotatedElement place) {
@@ -61,28 +78,19 @@ public final class SkipWithoutDocker {
                         .isPresent();
     }
 
-    private static Optional<? extends Annotation> annotation(AnnotatedElement place, String name) {
-        return ReflectionSupport.tryToLoadClass(ANNOTATIONS + name)
-                .toOptional()
-                .flatMap(type -> AnnotationSupport.findAnnotation(place, type.asSubclass(Annotation.class)));
+    private static Optional<String> refusalOf(Runnable attempt) {
+        try {
+            attempt.run();
+            return Optional.empty();
+        } catch (RuntimeException | LinkageError failure) {
+            return refusalIn(failure);
+        }
     }
 
-    /** The first access to a static field can start a container, and the name of an image asks the Docker API. */
-    private static Optional<String> refusal(Field field, List<Object> instances) {
-        Optional<Object> owner =
-                instances.stream().filter(field.getDeclaringClass()::isInstance).findFirst();
-        try {
-            if (Modifier.isStatic(field.getModifiers()) || owner.isPresent()) {
-                field.setAccessible(true);
-                Optional.ofNullable((GenericContainer<?>) field.get(owner.orElse(null)))
-                        .ifPresent(GenericContainer::getDockerImageName);
-            }
-            return Optional.empty();
-        } catch (IllegalAccessException | RuntimeException | LinkageError failure) {
-            return Causes.of(failure)
-                    .map(cause -> String.valueOf(cause.getMessage()))
-                    .filter(text -> text.contains(DockerApi.NO_DOCKER))
-                    .findFirst();
-        }
+    private static Optional<String> refusalIn(Throwable failure) {
+        return Causes.of(failure)
+                .map(cause -> String.valueOf(cause.getMessage()))
+                .filter(text -> text.contains(Placement.NO_DOCKER))
+                .findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -39,5 +40,11 @@ public record ImageName(String repository, String tag) {
     @Override
     public String toString() {
         return repository + ":" + tag;
+    }
+
+    /** {@return whether a list of the user has this repository, with this tag or without a tag} */
+    public boolean isAmong(List<String> names) {
+        return names.stream()
+                .anyMatch(name -> is(Pattern.quote(name.replaceFirst(":" + Pattern.quote(tag) + "$", ""))));
     }
 }

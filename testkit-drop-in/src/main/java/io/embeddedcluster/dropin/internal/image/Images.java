@@ -1,7 +1,9 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.sql.internal.server.PostgresPrograms;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,21 +11,28 @@ import java.util.function.Function;
 /** The images that this module serves. */
 public final class Images {
 
+    static final String KAFKA = "apache/kafka(-native)?|confluentinc/(cp-kafka|confluent-local)|bitnami(legacy)?/kafka";
+    static final String ZOOKEEPER = "zookeeper|confluentinc/cp-zookeeper|bitnami(legacy)?/zookeeper";
+    static final String JMS = "apache/(activemq|activemq-classic|activemq-artemis|artemis)";
+    private static final String REDIS = "(bitnami(legacy)?/)?redis";
+    private static final String VALKEY = "(valkey|bitnami(legacy)?)/valkey";
+
     private Images() {}
 
     /** {@return the function that starts servers instead of an image; it throws an {@link IllegalArgumentException} if it refuses the recipe} */
     public static Optional<Function<Recipe, Servers>> find(ImageName image) {
         Map<String, Function<Recipe, Servers>> all = Map.of(
-                "apache/kafka(-native)?|confluentinc/(cp-kafka|confluent-local)|bitnami(legacy)?/kafka|"
-                        + KafkaServers.REDPANDA,
+                KAFKA + "|" + KafkaServers.REDPANDA,
                 KafkaServers::start,
-                "zookeeper|confluentinc/cp-zookeeper|bitnami(legacy)?/zookeeper",
+                ZOOKEEPER,
                 ZooKeeperServers::start,
-                "redis|valkey/valkey|bitnami(legacy)?/(redis|valkey)",
+                REDIS + "|" + VALKEY,
                 RedisServers::start,
+                "grokzen/redis-cluster",
+                RedisServers::startCluster,
                 "rabbitmq|heidiks/rabbitmq-delayed-message-exchange",
                 RabbitServers::start,
-                "apache/(activemq|activemq-classic|activemq-artemis|artemis)",
+                JMS,
                 Images::startJms,
                 "postgres",
                 PostgresServers::start,
@@ -42,14 +51,31 @@ public final class Images {
         return Optional.of(PostgresPrograms.EXPECTED).filter(any -> image.is("postgres") && !PostgresPrograms.exist());
     }
 
-    /** {@return whether the image runs in Docker if there is a Docker} It serves other containers, or it is a database, whose version matters. */
+    /** {@return whether the image runs in Docker if there is a Docker} It serves other containers, or its version or its addresses matter. */
     public static boolean prefersDocker(ImageName image) {
-        return image.is("shopify/toxiproxy|postgres") || isReaper(image);
+        return image.is("shopify/toxiproxy|postgres|grokzen/redis-cluster") || isReaper(image);
     }
 
     /** {@return whether Testcontainers itself starts this image, to remove the other containers after the tests} */
     public static boolean isReaper(ImageName image) {
         return image.is("testcontainers/ryuk");
+    }
+
+    /** {@return whether our servers stand for another product or another major release than the image has} */
+    public static boolean differs(ImageName image) {
+        int major = image.release().orElse(0) / 100;
+        return image.is(KafkaServers.REDPANDA)
+                || (image.is(REDIS) && major != 7)
+                || (image.is(VALKEY) && major != 7 && major != 8)
+                || (image.is(KAFKA)
+                        && KafkaRecipe.release(image)
+                                .filter(release -> !KafkaReleases.cover(release))
+                                .isPresent());
+    }
+
+    /** {@return a container without a server} */
+    public static Servers empty() {
+        return new EmptyServers("an empty container", List.of());
     }
 
     private static Servers startJms(Recipe recipe) {

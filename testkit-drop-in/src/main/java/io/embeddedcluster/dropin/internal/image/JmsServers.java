@@ -18,6 +18,8 @@ record JmsServers(JmsCluster jms) implements Servers {
         recipe.requireCommand("run|activemq console");
         recipe.dropVariables(
                 "ANONYMOUS_LOGIN|ARTEMIS_(USER|PASSWORD)|ACTIVEMQ_(CONNECTION|WEB|JMX)_(USER|PASSWORD)|ACTIVEMQ_OPTS\\w*");
+        recipe.tolerateVariables(
+                "JAVA_ARGS_APPEND=.*|EXTRA_ARGS=(\\s*--(nio|aio|mapped|no-autotune|no-fsync|relax-jolokia|no-web|silent|force|allow-anonymous|no-(mqtt|hornetq)-acceptor|(http-host|http-port|host|name|java-memory)[ =]+\\S+))*\\s*");
         recipe.requireAllTaken();
         JmsBroker broker = recipe.image().is("apache/.*artemis") ? JmsBroker.ARTEMIS : JmsBroker.CLASSIC;
         return new JmsServers(JmsCluster.builder()
@@ -45,7 +47,15 @@ record JmsServers(JmsCluster jms) implements Servers {
     @Override
     public List<String> log() {
         return jms.broker() == JmsBroker.ARTEMIS
-                ? List.of("AMQ221007: Server is now active", "AMQ241001: HTTP Server started")
-                : List.of("Apache ActiveMQ (localhost) started");
+                ? List.of(
+                        "INFO  [org.apache.activemq.artemis.core.server] AMQ221020: Started NIO Acceptor at 0.0.0.0:61616",
+                        "AMQ221007: Server is now active",
+                        "INFO  [org.apache.activemq.artemis.core.server] AMQ221007: Server is now live",
+                        "AMQ241001: HTTP Server started",
+                        "INFO  [org.apache.activemq.artemis] AMQ241004: Artemis Console available")
+                : List.of(
+                        " INFO | Listening for connections at: tcp://localhost:61616",
+                        " INFO | Connector openwire started",
+                        "Apache ActiveMQ (localhost) started");
     }
 }

@@ -1,128 +1,101 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
+import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.dropin.internal.command.KafkaTools;
+import io.embeddedcluster.dropin.internal.command.MetadataShells;
+import io.embeddedcluster.dropin.internal.command.Program;
+import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
+import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.TranslatedPort;
-import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /** Brokers instead of a container of Kafka or of Redpanda. */
 final class KafkaServers implements Servers {
     static final String REDPANDA = "(redpandadata|vectorized)/redpanda";
 
-    /** The releases that the brokers can look like, as {@link ImageName#release} has them. */
-    private static final NavigableSet<Integer> RELEASES = KafkaRelease.names().stream()
-            .map(name -> name.split("\\.", 2))
-            .map(parts -> 100 * Integer.parseInt(parts[0]) + Integer.parseInt(parts[1]))
-            .collect(Collectors.toCollection(TreeSet::new));
-
-    /** Confluent Platform 7.6 has Kafka 3.6. */
-    private static final int CONFLUENT_LEAD = 400;
-
-    /** Quarkus's Dev Services start Redpanda with this script. */
-    private static final String REDPANDA_SCRIPT = "/var/lib/redpanda/redpanda.sh";
-
-    /** The words of a start of Redpanda that only place it, or that switch on what a Kafka broker does anyway. */
-    private static final Pattern REDPANDA_START = Pattern.compile("#!\\S+|\\S*rpk redpanda start|--overprovisioned"
-            + "|--(check|node-id|smp|mode|(reserve-)?memory|(advertise-)?kafka-addr)[ =]\\S+"
-            + "|--set redpanda\\.(auto_create_topics_enabled|enable_idempotence|enable_transactions)=true");
-
     private static final int ZOOKEEPER_PORT = 2181;
-
-    /** The container of the broker, by the address of its ZooKeeper container. An exploration starts further brokers for the same container. */
-    private static final Map<String, Surroundings> ENSEMBLES = new ConcurrentHashMap<>();
+    private static final Pattern EXPORT = Pattern.compile("(?m)^export (KAFKA_\\w+)=(.*)");
 
     private final Recipe recipe;
-    private final Optional<String> claimedEnsemble;
     private final KafkaSetup setup;
+    private final KafkaGroup group;
     private final Cluster cluster;
+    private final int id;
     private final Map<Integer, TranslatedPort> translated = new HashMap<>();
 
-    private KafkaServers(Recipe recipe, KafkaSetup setup, Cluster cluster, Optional<String> claimedEnsemble) {
-        this.claimedEnsemble = claimedEnsemble;
+    private KafkaServers(Recipe recipe, KafkaSetup setup, KafkaGroup group, int id) {
         this.recipe = recipe;
         this.setup = setup;
-        this.cluster = cluster;
+        this.group = group;
+        this.id = id;
+        cluster = group.cluster;
     }
 
     static Servers start(Recipe recipe) {
-        KafkaSetup setup = new KafkaSetup(configs(recipe));
+        KafkaSecurity security = KafkaSecurity.of(recipe);
+        KafkaSetup setup = security.setup();
+        recipe.tolerate(setup.passiveNames());
         recipe.requireAllTaken();
+        int id = Integer.parseInt(
+                setup.configs().getOrDefault("node.id", setup.configs().getOrDefault("broker.id", "1")));
+        if (setup.configs().getOrDefault("process.roles", "").equals("controller")) {
+            recipe.preferDocker("a controller");
+            return new EmptyServers("an empty container, because the brokers have a quorum of their own", kafkaLog(id));
+        }
         // A proxy in the network can stand for only one broker.
         ClusterBuilder builder = setup.builder(1, recipe.surroundings().hasNetwork() ? 1 : Settings.brokersForOne())
                 .kafkaVersion(release(recipe.image()))
-                .firstBrokerId(Integer.parseInt(
-                        setup.configs().getOrDefault("node.id", setup.configs().getOrDefault("broker.id", "1"))));
-        Optional<String> ensemble = Optional.ofNullable(setup.configs().get("zookeeper.connect"))
-                .filter(address -> !address.startsWith("localhost:"))
-                .map(recipe.surroundings()::locate);
-        Optional<Surroundings> earlier = ensemble.map(address -> ENSEMBLES.putIfAbsent(address, recipe.surroundings()));
-        Optional<String> claimed = ensemble.filter(any -> earlier.isEmpty());
+                .firstBrokerId(id);
+        KafkaServers servers = new KafkaServers(
+                recipe, setup, KafkaGroup.join(id, recipe.surroundings(), security, security.secure(builder)), id);
         try {
-            if (setup.configs().getOrDefault("controller.quorum.voters", "").contains(",")
-                    || earlier.filter(container -> !container.equals(recipe.surroundings()))
-                            .isPresent()) {
-                throw new IllegalArgumentException(
-                        "a Kafka cluster of several containers (expected: one container; the setting embeddedcluster.brokers gives it more brokers)");
-            }
-            ensemble.ifPresent(builder::quorumConnectString);
-            KafkaServers servers = new KafkaServers(recipe, setup, builder.start(), claimed);
+            security.keys().ifPresent(servers::useKeys);
+            setup.ports()
+                    .forEach((name, port) -> recipe.surroundings()
+                            .fixedPort(port)
+                            .ifPresent(fixed -> servers.group.advertised.replace(
+                                    servers.group.address(setup.protocol(name), id), fixed)));
             servers.advertise(setup.configs().getOrDefault("advertised.listeners", ""));
             return servers;
         } catch (RuntimeException failure) {
-            claimed.ifPresent(ENSEMBLES::remove);
+            servers.close();
             throw failure;
         }
     }
 
-    private static Map<String, String> configs(Recipe recipe) {
-        Map<String, String> configs = new HashMap<>(Map.of("listeners", "PLAINTEXT://:9092"));
-        if (recipe.image().is(REDPANDA)) {
-            recipe.requireCommand(
-                    "/entrypoint-tc.sh redpanda start( --(mode|smp|memory)=\\S+)*|sh -c while .*; " + REDPANDA_SCRIPT);
-            boolean unusedHasEntrypoint = recipe.dropFiles("/entrypoint-tc.sh");
-            configs.put("group.initial.rebalance.delay.ms", "0");
-            return configs;
-        }
-        recipe.requireCommand("sh -c while \\[ ! -f \\S*/testcontainers_start.sh ].*");
-        recipe.dropVariables(
-                "CLUSTER_ID|ALLOW_PLAINTEXT_LISTENER|KAFKA_(\\w*OPTS|\\w*LOG4J_\\w+|JMX_\\w+|KRAFT_CLUSTER_ID|ENABLE_KRAFT|CONFLUENT_SUPPORT_METRICS_ENABLE)");
-        for (String prefix : List.of("KAFKA_CFG_", "KAFKA_")) {
-            recipe.takeVariables(prefix)
-                    .forEach((name, value) -> configs.put(
-                            name.toLowerCase(Locale.ROOT)
-                                    .replace("___", "-")
-                                    .replace('_', '.')
-                                    .replace("..", "_"),
-                            value));
-        }
-        return configs;
+    private static String release(ImageName image) {
+        return KafkaReleases.from(KafkaRecipe.release(image).orElse(Integer.MAX_VALUE))
+                .get(0);
     }
 
-    /** {@return the newest release that is not newer than the image, or else the oldest release} */
-    private static String release(ImageName image) {
-        int wanted = image.release()
-                .filter(any -> !image.is(REDPANDA))
-                .map(release -> image.is("confluentinc/.*") ? release - CONFLUENT_LEAD : release)
-                .orElse(RELEASES.last());
-        int release = Objects.requireNonNullElse(RELEASES.floor(wanted), RELEASES.first());
-        return release / 100 + "." + release % 100;
+    private void useKeys(SSLContext keys) {
+        for (Broker broker : ownBrokers()) {
+            ClusterParts.of(cluster).engine().certificates().use(broker.name(), keys);
+            setup.protocols().stream()
+                    .map(protocol -> group.address(protocol, broker.id()))
+                    .forEach(address -> group.advertised.replace(address, HostPort.portOf(address)));
+        }
+    }
+
+    private List<Broker> ownBrokers() {
+        return group.isOpen() ? List.of(cluster.broker(id)) : cluster.brokers();
     }
 
     /** A listener can advertise another port of this machine than its own, such as the port of a proxy. */
@@ -134,12 +107,15 @@ final class KafkaServers implements Servers {
                     && recipe.surroundings().hasNetwork()
                     && address.matches("(localhost|127\\.0\\.0\\.1):.*")
                     && !recipe.surroundings().publishedPort(port).equals(Optional.of(advertised))) {
-                AdvertisedAddresses addresses = new AdvertisedAddresses(
-                        "127.0.0.1", Map.of(cluster.brokers().get(0).id(), advertised));
+                if (setup.protocol(name).name().endsWith("SSL")) {
+                    throw new IllegalArgumentException(
+                            "the listener " + name + " with TLS behind a proxy (expected: its published port)");
+                }
+                AdvertisedAddresses addresses = group.behindProxy(name, id, advertised);
                 translated.computeIfAbsent(
                         port,
                         same -> new TranslatedPort(
-                                cluster.brokers().get(0).address(), () -> new AdvertisedConnection(addresses)));
+                                group.address(setup.protocol(name), id), () -> new AdvertisedConnection(addresses)));
             }
         });
     }
@@ -148,28 +124,44 @@ final class KafkaServers implements Servers {
     @Override
     public void receive(String path, String text) {
         if (path.endsWith("/testcontainers_start.sh")) {
-            text.lines()
-                    .filter(line -> line.startsWith("export KAFKA_ADVERTISED_LISTENERS="))
-                    .forEach(this::advertise);
-        } else if (path.equals(REDPANDA_SCRIPT)) {
-            String unknown = REDPANDA_START.matcher(text).replaceAll("").strip();
-            if (!unknown.isEmpty()) {
-                throw new IllegalArgumentException(
-                        unknown + " in " + path + " (expected: only options that place the broker)");
+            EXPORT.matcher(text).results().forEach(variable -> {
+                if (variable.group(1).equals("KAFKA_ADVERTISED_LISTENERS")) {
+                    advertise(variable.group(2));
+                } else {
+                    Served.announce(variable.group(1) + " in " + path + " has no effect.");
+                }
+            });
+            if (setup.protocols().toString().contains("SASL")) {
+                KafkaSecurity.addScramUsers(text, cluster);
             }
-        } else if (!path.startsWith("/etc/redpanda/")) {
+        } else if (!KafkaRecipe.acceptsForRedpanda(path, text)) {
             Servers.super.receive(path, text);
-        } else if (Pattern.compile("authentication_method: sasl|enable_authorization: true")
-                .matcher(text)
-                .find()) {
-            throw new IllegalArgumentException("SASL or authorization in " + path + " (expected: no login)");
         }
     }
 
     @Override
+    public Map<String, Program> programs() {
+        MetadataShells shells = new MetadataShells(cluster);
+        Map<String, Program> programs = new HashMap<>(Map.of("kafka-metadata-shell", shells::kraft));
+        if (hasOwnZooKeeper()) {
+            programs.put("zookeeper-shell", shells::zookeeper);
+        }
+        if (setup.protocols().contains(SecurityProtocol.PLAINTEXT)
+                && Settings.has("org.apache.kafka.clients.admin.Admin")) {
+            programs.putAll(KafkaTools.programs(group.address(SecurityProtocol.PLAINTEXT, id)));
+        }
+        return programs;
+    }
+
+    private boolean hasOwnZooKeeper() {
+        return setup.configs().getOrDefault("zookeeper.connect", "").startsWith("localhost:");
+    }
+
+    @Override
     public String description() {
-        int count = cluster.brokers().size();
+        int count = ownBrokers().size();
         return "Kafka " + release(recipe.image()) + (count == 1 ? "" : " with " + count + " brokers")
+                + (isShared() ? ", as broker " + id + " of a cluster" : "")
                 + (recipe.image().is(REDPANDA) ? ", which is not Redpanda" : "");
     }
 
@@ -179,14 +171,35 @@ final class KafkaServers implements Servers {
     }
 
     @Override
+    public List<NodeControl> nodes() {
+        return Servers.super.nodes().stream()
+                .filter(node ->
+                        !group.isOpen() || node.name().equals(cluster.broker(id).name()))
+                .toList();
+    }
+
+    @Override
+    public boolean isShared() {
+        return group.isShared();
+    }
+
+    @Override
+    public void restart() {
+        if (!group.isOpen() || cluster.brokers().size() == 1) {
+            Servers.super.restart();
+        } else if (!cluster.broker(id).isRunning()) {
+            cluster.broker(id).start();
+            cluster.await().registered(cluster.broker(id));
+        }
+    }
+
+    @Override
     public Map<Integer, String> addresses() {
         Map<Integer, String> addresses = new HashMap<>();
-        if (setup.configs().getOrDefault("zookeeper.connect", "").startsWith("localhost:")) {
+        if (hasOwnZooKeeper()) {
             addresses.put(ZOOKEEPER_PORT, cluster.quorumConnectString());
         }
-        setup.ports()
-                .values()
-                .forEach(port -> addresses.put(port, cluster.brokers().get(0).address()));
+        setup.ports().forEach((name, port) -> addresses.put(port, group.address(setup.protocol(name), id)));
         translated.forEach((port, proxy) -> addresses.put(port, "127.0.0.1:" + proxy.port()));
         return addresses;
     }
@@ -195,16 +208,27 @@ final class KafkaServers implements Servers {
     public List<String> log() {
         return recipe.image().is(REDPANDA)
                 ? List.of("Started Kafka API server listening at 0.0.0.0:9092", "Successfully started Redpanda!")
-                : List.of(
-                        "Transitioning from RECOVERY to RUNNING",
-                        "[KafkaServer id=" + cluster.brokers().get(0).id() + "] started",
-                        "Kafka Server started");
+                : Stream.concat(
+                                setup.ports().values().stream()
+                                        .map(port -> "INFO Awaiting socket connections on 0.0.0.0:" + port
+                                                + ". (kafka.network.DataPlaneAcceptor)"),
+                                kafkaLog(id).stream())
+                        .toList();
+    }
+
+    private static List<String> kafkaLog(int id) {
+        return List.of(
+                "INFO [BrokerLifecycleManager id=" + id
+                        + "] The broker has been unfenced. Transitioning from RECOVERY to RUNNING. (kafka.server.BrokerLifecycleManager)",
+                "INFO [BrokerServer id=" + id + "] Transition from STARTING to STARTED (kafka.server.BrokerServer)",
+                "INFO Kafka startTimeMs: 0 (org.apache.kafka.common.utils.AppInfoParser)",
+                "INFO [KafkaServer id=" + id + "] started (kafka.server.KafkaServer)",
+                "INFO [KafkaRaftServer nodeId=" + id + "] Kafka Server started (kafka.server.KafkaRaftServer)");
     }
 
     @Override
     public void close() {
         translated.values().forEach(TranslatedPort::close);
-        Servers.super.close();
-        claimedEnsemble.ifPresent(ENSEMBLES::remove);
+        group.leave(id);
     }
 }

@@ -1,8 +1,13 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.command.Invocation;
+import io.embeddedcluster.dropin.internal.command.Output;
+import io.embeddedcluster.dropin.internal.command.Program;
+import io.embeddedcluster.dropin.internal.command.RabbitAdmin;
+import io.embeddedcluster.dropin.internal.command.RabbitCtl;
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
+import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.junit.cluster.NodeRecovery;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
 import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
@@ -12,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,12 +45,13 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays) imple
     static Servers start(Recipe recipe) {
         recipe.requireCommand("rabbitmq-server");
         recipe.dropVariables("RABBITMQ_(ERLANG_COOKIE|NODENAME|LOGS?)");
+        recipe.tolerateVariables("RABBITMQ_(USE_LONGNAME|MNESIA_\\w+|LOG_BASE|IO_THREAD_POOL_SIZE)=.*");
         boolean delays = recipe.dropFiles(".*/" + DELAYED_PLUGIN + "[^/]*\\.ez")
                 || recipe.image().is(".*delayed.*");
         recipe.paths("/etc/rabbitmq/enabled_plugins").stream()
                 .map(recipe::takeFile)
-                .forEach(list -> requireKnownPlugins(
-                        List.of(list.strip().replaceAll("[\\[\\].\\s]", "").split(",", -1)), delays));
+                .forEach(list -> recipe.tolerate(missingPlugins(
+                        List.of(list.replaceAll("%.*|[\\[\\].\\s]", "").split(",", -1)), delays)));
         Map<String, String> configs = new LinkedHashMap<>();
         recipe.takeVariables("RABBITMQ_DEFAULT_")
                 .forEach((name, value) -> configs.put("default_" + name.toLowerCase(Locale.ROOT), value));
@@ -79,10 +86,12 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays) imple
                             ConfigFile.parse(path, recipe.takeFile(path)).settings()));
         }
         OF_IMAGE.forEach(settings::remove);
+        settings.keySet().removeIf(Settings::ignores);
         ConfigFile file = new ConfigFile(settings);
         if (!file.unsupportedNames().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the configs " + file.unsupportedNames() + " (expected: configs that the testkit knows)");
+            throw new RefusedPartException(
+                    "the configs " + file.unsupportedNames() + " (expected: configs that the testkit knows)",
+                    file.unsupportedNames());
         }
         return file;
     }
@@ -97,33 +106,36 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays) imple
         }
     }
 
-    private static void requireKnownPlugins(List<String> plugins, boolean delays) {
-        List<String> unknown = plugins.stream()
-                .filter(name -> !name.matches("(rabbitmq_(management(_agent)?|prometheus))?")
+    private static List<String> missingPlugins(List<String> plugins, boolean delays) {
+        return plugins.stream()
+                .filter(name -> !name.matches("(rabbitmq_(management(_agent)?|prometheus))?|-.*")
                         && !(delays && name.equals(DELAYED_PLUGIN)))
                 .toList();
-        if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("the plugins " + unknown + " (expected: only rabbitmq_management, and "
-                    + DELAYED_PLUGIN + " with its .ez file)");
-        }
     }
 
     @Override
-    public String execute(List<String> command) {
-        String line = String.join(" ", command);
-        if (command.get(0).equals("rabbitmqadmin") && command.contains("declare")) {
-            RabbitAdmin.declare(rabbit, command);
-        } else if (line.startsWith("rabbitmq-plugins enable ")) {
-            requireKnownPlugins(command.subList(2, command.size()), delays);
-        } else if (line.equals("rabbitmqctl stop_app")) {
-            rabbit.nodes().stream().filter(ClusterNode::isRunning).forEach(ClusterNode::shutdown);
-        } else if (line.equals("rabbitmqctl start_app")) {
-            new NodeRecovery(rabbit).recover();
-        } else {
-            // The further words can have a password, as those of add_user have.
-            return Servers.super.execute(command.subList(0, Math.min(command.size(), 2)));
+    public Map<String, Program> programs() {
+        return Map.of(
+                "rabbitmqctl",
+                RabbitCtl.of(rabbit),
+                "rabbitmq-diagnostics",
+                RabbitCtl.of(rabbit),
+                "rabbitmq-plugins",
+                this::enablePlugins,
+                "rabbitmqadmin",
+                call -> RabbitAdmin.declare(rabbit, call.arguments()));
+    }
+
+    /** The node refuses the exchange types and the parameters of a missing plugin, and its ports lead nowhere. */
+    private Output enablePlugins(Invocation call) {
+        List<String> words = new ArrayList<>(call.arguments());
+        if (!words.remove("enable")) {
+            throw new IllegalArgumentException("this action (expected: enable)");
         }
-        return "";
+        missingPlugins(words, delays)
+                .forEach(name ->
+                        Served.announce(description() + " lacks the plugin " + name + ", and refuses its use."));
+        return Output.NONE;
     }
 
     @Override
@@ -147,6 +159,11 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays) imple
 
     @Override
     public List<String> log() {
-        return List.of("Server startup complete; 1 plugins started.");
+        return List.of(
+                "[info] <0.1.0> Management plugin: HTTP (non-TLS) listener started on port 15672",
+                "[info] <0.1.0> started TCP listener on [::]:5672",
+                "  Starting broker... completed with 1 plugins.",
+                "[info] <0.1.0> Server startup complete; 1 plugins started.",
+                "[info] <0.1.0> Time to start RabbitMQ: 1 ms");
     }
 }

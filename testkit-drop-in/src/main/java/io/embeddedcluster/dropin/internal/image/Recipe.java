@@ -1,12 +1,18 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.config.SavedText;
 import io.embeddedcluster.internal.config.ShownConfigs;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * All that a test has said about one container. An image takes each variable and each file that it understands, and the rest is refused.
@@ -17,11 +23,16 @@ public final class Recipe {
     /** These variables change nothing that a client sees. */
     private static final String HARMLESS = "TZ|LANG|LC_ALL|BITNAMI_DEBUG|JAVA_(TOOL_OPTIONS|OPTS|ARGS)|JVMFLAGS";
 
+    /** The name under which the user ignores the commands with which containers start. */
+    static final String COMMAND = "command";
+
     private final ImageName image;
     private final List<String> command;
     private final Map<String, String> variables;
     private final Map<String, byte[]> files;
+    private final Map<String, byte[]> given;
     private final Surroundings surroundings;
+    private final Set<String> tolerated = new TreeSet<>();
 
     /**
      * Copies the maps.
@@ -36,14 +47,18 @@ public final class Recipe {
             Map<String, byte[]> files,
             Surroundings surroundings) {
         this.image = image;
-        this.command = List.copyOf(command);
+        this.command = Settings.ignores(COMMAND) ? List.of() : List.copyOf(command);
         this.variables = new TreeMap<>(variables);
         this.files = new TreeMap<>(files);
         this.surroundings = surroundings;
+        given = Map.copyOf(files);
         dropVariables(HARMLESS);
+        this.variables.keySet().removeIf(Settings::ignores);
+        this.files.keySet().removeIf(Settings::ignores);
     }
 
-    ImageName image() {
+    /** {@return the image} */
+    public ImageName image() {
         return image;
     }
 
@@ -58,8 +73,9 @@ public final class Recipe {
     /** Refuses a command that does not match a pattern. A container without a command has the command of its image. */
     void requireCommand(String pattern) {
         if (!command.isEmpty() && !String.join(" ", command).matches(pattern)) {
-            throw new IllegalArgumentException(
-                    "the command " + ShownConfigs.command(command) + " (expected: the command of the image)");
+            throw new RefusedPartException(
+                    "the command " + ShownConfigs.command(command) + " (expected: the command of the image)",
+                    List.of(COMMAND));
         }
     }
 
@@ -98,22 +114,59 @@ public final class Recipe {
 
     /** @param withoutComments as for {@link SavedText#utf8} */
     String takeFile(String path, UnaryOperator<String> withoutComments) {
-        byte[] content = files.remove(path);
+        return SavedText.utf8(path, takeBytes(path), withoutComments);
+    }
+
+    byte[] takeBytes(String path) {
+        byte[] content = given.get(path);
+        files.remove(path);
         if (content == null) {
             throw new IllegalArgumentException(
                     "the file " + path + " (expected: a file that the test copies into the container)");
         }
-        return SavedText.utf8(path, content, withoutComments);
+        return content;
+    }
+
+    /** Notes parts that the servers lack, and that hardly any test needs. If there is a Docker, it runs such a container. */
+    void tolerate(Collection<String> names) {
+        names.stream().filter(name -> !Settings.ignores(name)).forEach(tolerated::add);
+    }
+
+    /** Takes and tolerates the variables whose {@code name=value} matches a pattern. */
+    void tolerateVariables(String pattern) {
+        List<String> names = variables.keySet().stream()
+                .filter(name -> (name + "=" + variables.get(name)).matches(pattern))
+                .toList();
+        names.forEach(variables::remove);
+        tolerate(names);
+    }
+
+    /** {@return the tolerated parts} */
+    public Set<String> tolerated() {
+        return tolerated;
+    }
+
+    /** Leaves the container to Docker if there is a Docker, because the servers have only a part of this feature. */
+    void preferDocker(String feature) {
+        if (surroundings.hasDocker()) {
+            throw new IllegalArgumentException(feature + " if there is a Docker");
+        }
     }
 
     void requireAllTaken() {
-        if (!variables.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the variables " + variables.keySet() + " (expected: variables that the testkit knows)");
+        List<String> rest = Stream.concat(variables.keySet().stream(), files.keySet().stream())
+                .toList();
+        if (!rest.isEmpty()) {
+            throw new RefusedPartException(
+                    variables.isEmpty()
+                            ? "the files " + rest + " (expected: only config files that the testkit knows)"
+                            : "the variables " + variables.keySet()
+                                    + (files.isEmpty() ? "" : " and the files " + files.keySet())
+                                    + " (expected: variables that the testkit knows)",
+                    rest);
         }
-        if (!files.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the files " + files.keySet() + " (expected: only config files that the testkit knows)");
+        if (!tolerated.isEmpty() && surroundings.hasDocker()) {
+            throw new RefusedPartException(tolerated + ", which would have no effect", tolerated);
         }
     }
 }

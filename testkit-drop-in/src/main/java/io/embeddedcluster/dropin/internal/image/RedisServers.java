@@ -1,71 +1,105 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.command.Invocation;
+import io.embeddedcluster.dropin.internal.command.Output;
+import io.embeddedcluster.dropin.internal.command.Program;
+import io.embeddedcluster.dropin.internal.command.RedisCli;
+import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
 import io.embeddedcluster.world.RunningCluster;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** One server instead of a container of Redis or Valkey. */
-record RedisServers(RedisCluster redis, int port) implements Servers {
-    /** These configs place a server in its machine. */
-    private static final Set<String> OF_PLACE =
-            Set.of("bind", "protected-mode", "dir", "logfile", "pidfile", "daemonize", "dbfilename", "appendfilename");
+/** The servers instead of a container of Redis or Valkey.
+ *
+ * @param port of the first server; further servers have the next ports
+ */
+record RedisServers(RedisCluster redis, int port, ImageName image) implements Servers {
+
+    private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
 
     static Servers start(Recipe recipe) {
         recipe.dropVariables("ALLOW_EMPTY_PASSWORD");
-        Map<String, String> configs = configs(recipe);
-        if (recipe.image().is("bitnami.*")) {
-            recipe.takeVariable("REDIS_PASSWORD")
-                    .or(() -> recipe.takeVariable("VALKEY_PASSWORD"))
-                    .ifPresent(password -> configs.put("requirepass", password));
-        }
+        Map<String, String> configs = RedisConfigs.of(recipe);
         recipe.requireAllTaken();
         int port = Integer.parseInt(Objects.requireNonNullElse(configs.remove("port"), "6379"));
-        configs.keySet().removeAll(OF_PLACE);
-        configs.remove("cluster-enabled", "no");
-        RedisClusterBuilder builder = RedisCluster.builder().singleServer().seed(Settings.seed());
+        RedisClusterBuilder builder =
+                RedisCluster.builder().masters(1).replicasPerMaster(0).seed(Settings.seed());
+        if (Objects.equals(configs.remove("cluster-enabled"), "yes")) {
+            recipe.preferDocker("a Redis Cluster");
+        } else {
+            builder.singleServer();
+        }
+        boolean lacksFile = !recipe.image().is("bitnami.*")
+                && !configs.containsKey(RedisConfigs.APPEND_ONLY)
+                && !Settings.ignores(RedisConfigs.APPEND_ONLY);
+        // The default of an image says nothing about production, so an exploration must not blame its losses on the
+        // application.
+        boolean isExplored = configs.getOrDefault("save", "").isEmpty()
+                && (Settings.isSwitchOn() || UndeclaredRun.current().isPresent());
+        if (lacksFile && !isExplored) {
+            builder.config(RedisConfigs.APPEND_ONLY, "no").config("save", SAVE_POINTS);
+        }
         configs.forEach(builder::config);
-        return new RedisServers(builder.start(), port);
+        RedisServers servers = new RedisServers(builder.start(), port, recipe.image());
+        if (lacksFile && isExplored) {
+            Served.needSetting(servers.redis, Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY)));
+        }
+        if (servers.redis.isCluster()) {
+            servers.freeSlots();
+        }
+        return servers;
     }
 
-    /** The command is the program, then perhaps a config file, and then configs such as {@code --maxmemory 1mb}. The image adds a missing program. */
-    private static Map<String, String> configs(Recipe recipe) {
-        recipe.requireCommand("(\\S*(redis|valkey)-server|--\\S+|\\S+\\.conf)( .*)?");
-        String arguments = String.join(" ", recipe.command()).replaceFirst("^\\S*-server", "");
-        List<String> parts = List.of((" " + arguments).split("\\s--", -1));
-        Stream<String> ofFile = parts.get(0).isBlank()
-                ? Stream.empty()
-                : recipe.takeFile(parts.get(0).strip(), text -> text.replaceAll("(?md)^[ \\t]*#.*", ""))
-                        .lines();
-        Map<String, String> configs = new LinkedHashMap<>();
-        Stream.concat(ofFile, parts.stream().skip(1))
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .forEach(line -> {
-                    String[] words = (line + " ").split("\\s+", 2);
-                    String name = words[0].toLowerCase(Locale.ROOT);
-                    String value = words[1].strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
-                    configs.merge(
-                            name,
-                            value,
-                            (earlier, later) -> name.matches("save|rename-command") && !later.isEmpty()
-                                    ? (earlier + " " + later).strip()
-                                    : later);
-                });
-        return configs;
+    /** A new node of a cluster has no slots until the test adds them. */
+    private void freeSlots() {
+        Output unusedOk = execute(
+                List.of(
+                        "redis-cli",
+                        "-a",
+                        redis.password().orElse(""),
+                        "-p",
+                        Integer.toString(port),
+                        "cluster",
+                        "flushslots"),
+                new Invocation.Inside(Map.of(), Map.of(), List.of(), addresses()));
+    }
+
+    /** Starts the whole cluster that the image of Grokzen has in one container. */
+    static Servers startCluster(Recipe recipe) {
+        recipe.requireCommand("redis-cluster");
+        recipe.dropVariables("IP|BIND_ADDRESS");
+        recipe.tolerateVariables("(SENTINEL|STANDALONE)=false");
+        int port = Integer.parseInt(recipe.takeVariable("INITIAL_PORT").orElse("7000"));
+        RedisClusterBuilder builder = RedisCluster.builder().seed(Settings.seed());
+        recipe.takeVariable("MASTERS").map(Integer::valueOf).ifPresent(builder::masters);
+        recipe.takeVariable("SLAVES_PER_MASTER").map(Integer::valueOf).ifPresent(builder::replicasPerMaster);
+        recipe.requireAllTaken();
+        return new RedisServers(builder.start(), port, recipe.image());
+    }
+
+    @Override
+    public boolean namesOwnPorts() {
+        return redis.isCluster();
+    }
+
+    @Override
+    public Map<String, Program> programs() {
+        return Map.of("redis-cli", new RedisCli(), "valkey-cli", new RedisCli());
     }
 
     @Override
     public String description() {
-        return "Redis 7.4";
+        return redis.isCluster() ? "a cluster of Redis 7.4" : "Redis 7.4";
     }
 
     @Override
@@ -75,11 +109,34 @@ record RedisServers(RedisCluster redis, int port) implements Servers {
 
     @Override
     public Map<Integer, String> addresses() {
-        return Map.of(port, redis.addresses());
+        return IntStream.range(0, redis.servers().size())
+                .boxed()
+                .collect(Collectors.toMap(
+                        index -> port + index,
+                        index -> redis.servers().get(index).address()));
     }
 
     @Override
     public List<String> log() {
-        return List.of("Server initialized", "Ready to accept connections tcp");
+        List<String> lines = new ArrayList<>();
+        for (int each : addresses().keySet()) {
+            lines.addAll(List.of(
+                    "1:M * Running mode=" + (redis.isCluster() ? "cluster" : "standalone") + ", port=" + each + ".",
+                    "1:M * Server initialized",
+                    "1:M * " + readyLine(each)));
+        }
+        if (redis.servers().size() > 1) {
+            lines.add("[OK] All 16384 slots covered.");
+            lines.addAll(Collections.nCopies(redis.servers().size(), "1:M * Cluster state changed: ok"));
+        }
+        return lines;
+    }
+
+    /** The words differ between the releases. */
+    private String readyLine(int ownPort) {
+        int release = image.release().orElse(Integer.MAX_VALUE);
+        return release < 400
+                ? "The server is now ready to accept connections on port " + ownPort
+                : "Ready to accept connections" + (release < 702 ? "" : " tcp");
     }
 }

@@ -1,9 +1,14 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.command.Invocation;
+import io.embeddedcluster.dropin.internal.command.Output;
+import io.embeddedcluster.dropin.internal.command.Program;
+import io.embeddedcluster.dropin.internal.command.Shell;
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
-import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.junit.cluster.NodeRecovery;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +23,7 @@ public interface Servers extends AutoCloseable {
     /** {@return the cluster; empty for a database, and for a helper such as Toxiproxy} */
     Optional<RunningCluster> cluster();
 
-    /** {@return the nodes that a pause of the container freezes} */
+    /** {@return the nodes of this container, which its pause freezes} */
     default List<NodeControl> nodes() {
         return cluster()
                 .map(running -> List.<NodeControl>copyOf(
@@ -38,18 +43,33 @@ public interface Servers extends AutoCloseable {
      * @throws IllegalArgumentException if the servers cannot act on the file
      */
     default void receive(String path, String text) {
-        throw new IllegalArgumentException("the file " + path + " (expected: no file for a running container)");
+        throw new RefusedPartException(
+                "the file " + path + " (expected: no file for a running container)", List.of(path));
     }
 
-    /**
-     * Executes a command inside the container, and returns its output.
-     *
-     * @throws IllegalArgumentException if the servers have no such command
-     */
-    default String execute(List<String> command) {
-        throw new IllegalArgumentException(
-                "the command " + ShownConfigs.command(command)
-                        + " inside the container (expected: a client library for the data, and DropIn.clusterOf(container) for the nodes)");
+    /** {@return the programs that a test can run inside the container, by their names} */
+    default Map<String, Program> programs() {
+        return Map.of();
+    }
+
+    /** As {@link Shell#run}. */
+    default Output execute(List<String> command, Invocation.Inside inside) {
+        return new Shell(programs()).run(command, inside);
+    }
+
+    /** {@return whether other containers have nodes in the same cluster} */
+    default boolean isShared() {
+        return false;
+    }
+
+    /** {@return whether the servers tell clients their own ports, which a test then looks up among the published ports} */
+    default boolean namesOwnPorts() {
+        return false;
+    }
+
+    /** Starts the nodes again after a stop of the container. */
+    default void restart() {
+        cluster().ifPresent(running -> new NodeRecovery(running).recover());
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.embeddedcluster.dropin.internal.image;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
+import io.embeddedcluster.dropin.internal.command.MetadataShells;
+import io.embeddedcluster.dropin.internal.command.Program;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
@@ -32,6 +34,8 @@ record ZooKeeperServers(Cluster ensemble, int port) implements Servers {
                 .map(pair -> pair.split("=", 2))
                 .forEach(pair -> builder.quorumConfig(pair[0], pair[pair.length - 1]));
         int port = Integer.parseInt(recipe.takeVariable("ZOOKEEPER_CLIENT_PORT").orElse("2181"));
+        recipe.tolerateVariables(
+                "KAFKA_(HEAP_OPTS|JMX_\\w+)=.*|ZOO_(HEAP_SIZE|LOG_LEVEL|DATA_(LOG_)?DIR)=.*|ZOO_STANDALONE_ENABLED=true");
         recipe.requireAllTaken();
         return new ZooKeeperServers(builder.start(), port);
     }
@@ -49,6 +53,11 @@ record ZooKeeperServers(Cluster ensemble, int port) implements Servers {
     @Override
     public Map<Integer, String> addresses() {
         return Map.of(port, ensemble.quorumConnectString());
+    }
+
+    @Override
+    public Map<String, Program> programs() {
+        return Map.of("zookeeper-shell", new MetadataShells(ensemble)::zookeeper);
     }
 
     @Override

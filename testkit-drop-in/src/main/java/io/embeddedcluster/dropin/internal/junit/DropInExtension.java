@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.junit;
 
+import io.embeddedcluster.dropin.internal.docker.ContainerFields;
 import io.embeddedcluster.dropin.internal.docker.SkipWithoutDocker;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
@@ -14,10 +15,17 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /** The part of this module that must see each class and each test. JUnit loads this class as a service, before the extensions that a class names. */
 public final class DropInExtension
-        implements ExecutionCondition, BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
+        implements ExecutionCondition,
+                BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler {
     private final boolean isOn = Settings.isOn();
     private final boolean hasTestcontainers = DropInListener.hasTestcontainers();
     private final boolean hasSpringKafka = Settings.has("org.springframework.kafka.test.context.EmbeddedKafka");
@@ -43,11 +51,19 @@ public final class DropInExtension
         SettingNames.check();
         context.getStore(ExtensionContext.Namespace.create(DropInExtension.class))
                 .put(context.getUniqueId(), new StoredResource(Served::requireNoDefect));
+        dropIgnoredWaits(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
         Served.testBegins(!TestWorlds.declarations(context).isEmpty());
+        dropIgnoredWaits(context);
+    }
+
+    private void dropIgnoredWaits(ExtensionContext context) {
+        if (isOn && hasTestcontainers) {
+            new ContainerFields(context).dropIgnoredWaits();
+        }
     }
 
     @Override
@@ -56,5 +72,20 @@ public final class DropInExtension
         if (unfired.isPresent() && context.getExecutionException().isEmpty()) {
             throw unfired.get();
         }
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw isOn && hasTestcontainers ? SkipWithoutDocker.insteadOf(failure, context) : failure;
+    }
+
+    @Override
+    public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        handleTestExecutionException(context, failure);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        handleTestExecutionException(context, failure);
     }
 }

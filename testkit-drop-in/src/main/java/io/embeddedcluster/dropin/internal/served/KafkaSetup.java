@@ -2,13 +2,18 @@ package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
+import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
+import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The configs of a Kafka broker, as a container or {@code @EmbeddedKafka} gives them.
@@ -29,22 +34,52 @@ public record KafkaSetup(Map<String, String> configs) {
 
     private static final int MOST_REPLICAS = 3;
 
-    /**
-     * Checks the listeners.
-     *
-     * @throws IllegalArgumentException if a listener has TLS or a login
-     */
+    /** Leaves out the configs that the user ignores. */
     public KafkaSetup {
-        configs = Map.copyOf(configs);
-        String protocols = configs.getOrDefault("listener.security.protocol.map", "");
-        for (String name : listeners(configs.getOrDefault("listeners", "")).keySet()) {
-            Matcher mapped = Pattern.compile("(^|,)\\s*" + Pattern.quote(name) + ":(\\w+)")
-                    .matcher(protocols);
-            String protocol = mapped.find() ? mapped.group(2) : name;
-            if (protocol.matches("SSL|SASL_.*")) {
-                throw new IllegalArgumentException(
-                        "the listener " + name + " has the protocol " + protocol + " (expected: PLAINTEXT)");
-            }
+        configs = configs.entrySet().stream()
+                .filter(config -> !Settings.ignores(config.getKey()))
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** {@return the protocol of a listener} */
+    public SecurityProtocol protocol(String listener) {
+        Matcher mapped = Pattern.compile("(^|,)\\s*" + Pattern.quote(listener) + ":(\\w+)")
+                .matcher(configs.getOrDefault("listener.security.protocol.map", ""));
+        String protocol = mapped.find() ? mapped.group(2) : listener;
+        return protocol.matches("SSL|SASL_.*") ? SecurityProtocol.valueOf(protocol) : SecurityProtocol.PLAINTEXT;
+    }
+
+    /** {@return the protocols of the listeners for clients and brokers} */
+    public List<SecurityProtocol> protocols() {
+        return ports().keySet().stream().map(this::protocol).distinct().toList();
+    }
+
+    /** {@return the names of the configs that our brokers lack, and that no client can notice} */
+    public List<String> passiveNames() {
+        return configs.keySet().stream()
+                .filter(PassiveKafkaConfigs::have)
+                .sorted()
+                .toList();
+    }
+
+    /** {@return the configs that the brokers must obey} */
+    public Map<String, String> activeConfigs() {
+        Map<String, String> active = new TreeMap<>(configs);
+        active.keySet().removeIf(name -> OF_PLACE.matcher(name).matches() || PassiveKafkaConfigs.have(name));
+        return active;
+    }
+
+    /** Refuses all unknown configs at once, so that one setting lets the test go on. */
+    private void requireKnown() {
+        Map<String, String> unknown = activeConfigs();
+        unknown.keySet()
+                .removeIf(name -> BrokerConfig.definition(name).isPresent()
+                        || name.equals(BrokerConfigs.KRAFT_SESSION_TIMEOUT)
+                        || name.startsWith("broker-"));
+        try {
+            BrokerConfig unusedDefaults = BrokerConfig.of(unknown);
+        } catch (IllegalArgumentException first) {
+            throw new RefusedPartException(String.valueOf(first.getMessage()), unknown.keySet());
         }
     }
 
@@ -76,11 +111,8 @@ public record KafkaSetup(Map<String, String> configs) {
      */
     public ClusterBuilder builder(int givenCount, int brokerCount) {
         ClusterBuilder builder = Cluster.builder().brokers(brokerCount).seed(Settings.seed());
-        configs.forEach((name, value) -> {
-            if (!OF_PLACE.matcher(name).matches()) {
-                builder.brokerConfig(name, value);
-            }
-        });
+        requireKnown();
+        activeConfigs().forEach(builder::brokerConfig);
         if (brokerCount != givenCount) {
             OF_REPLICATION.forEach(
                     name -> builder.brokerConfig(name, Integer.toString(Math.min(MOST_REPLICAS, brokerCount))));

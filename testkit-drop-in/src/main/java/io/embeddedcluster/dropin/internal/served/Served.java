@@ -2,6 +2,7 @@ package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.testcontainers.containers.ContainerState;
@@ -25,6 +27,7 @@ public final class Served {
     /** The key is the id of a container, or an {@code EmbeddedKafkaBroker}. The newest cluster is the first. */
     private static final Deque<Map.Entry<Object, RunningCluster>> ALL = new ConcurrentLinkedDeque<>();
 
+    private static final Map<RunningCluster, String> NEEDED_SETTINGS = new ConcurrentHashMap<>();
     private static final Queue<RuntimeException> DEFECTS = new ConcurrentLinkedQueue<>();
 
     /** The clusters for which the test of this thread has asked. */
@@ -59,10 +62,24 @@ public final class Served {
 
     private static void explain(UndeclaredRun run) {
         run.getWorldBy("DropIn.world()");
+        Settings.neededByOrdinaryTest().ifPresent(run::needSetting);
+        ALL.forEach(entry ->
+                Optional.ofNullable(NEEDED_SETTINGS.get(entry.getValue())).ifPresent(run::needSetting));
+    }
+
+    /** Notes that an ordinary test gets such a cluster only with a setting, given as {@code name=value}. */
+    public static void needSetting(RunningCluster cluster, String setting) {
+        NEEDED_SETTINGS.put(cluster, setting);
+    }
+
+    /** {@return an object that stands for the test of this thread; empty in the setup of a class} */
+    public static Optional<Object> presentTest() {
+        return Optional.ofNullable(LOANS.get());
     }
 
     /** Closes a cluster. Testcontainers and Spring swallow the exception of a node, so {@link #requireNoDefect} throws it. */
     public static void close(RunningCluster cluster) {
+        NEEDED_SETTINGS.remove(cluster);
         keepDefectOf(cluster::close);
     }
 
@@ -118,7 +135,8 @@ public final class Served {
             return SharedWorld.find()
                     .orElseThrow(() -> new IllegalStateException(
                             "testkit-drop-in serves no cluster (expected: a running container of a broker, or @EmbeddedKafka, without "
-                                    + Settings.SWITCH_OFF + ")"));
+                                    + Settings.SWITCH_OFF + "; a broker in Docker needs -D"
+                                    + ConfigurationParameters.DROP_IN_LINKS + "=true)"));
         }
         JoinedWorld world = JoinedWorld.ofUser(List.of(members.get(0).cluster()));
         members.forEach(world::join);

@@ -3,12 +3,19 @@ package io.embeddedcluster.dropin.internal.served;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.junit.platform.PlatformFile;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings that concern this module. */
 public final class Settings {
     /** How a user gets the real servers back. */
     public static final String SWITCH_OFF = "-D" + ConfigurationParameters.DROP_IN + "=false";
+
+    /** If the user ignores this name, the version of an image or of the project does not choose the server. */
+    public static final String VERSION = "version";
 
     private static final String BROKERS = "embeddedcluster.brokers";
     private static final int EXPLORED_BROKERS = 3;
@@ -21,7 +28,72 @@ public final class Settings {
      * @throws IllegalArgumentException if the setting is wrong
      */
     public static boolean isOn() {
-        return PlatformFile.isOn(ConfigurationParameters.DROP_IN);
+        return mode().equals("true") || (mode().equals("explore") && isSwitchOn());
+    }
+
+    private static String mode() {
+        String value = PlatformFile.setting(ConfigurationParameters.DROP_IN).orElse("true");
+        if (!value.matches("true|false|explore")) {
+            throw new IllegalArgumentException(
+                    ConfigurationParameters.DROP_IN + ": " + value + " (expected: true or false, or explore)");
+        }
+        return value;
+    }
+
+    /** {@return whether the build explores its ordinary tests} */
+    public static boolean isSwitchOn() {
+        return PlatformFile.setting(ConfigurationParameters.EXPLORE).equals(Optional.of("true"));
+    }
+
+    /** {@return the setting without which an ordinary test lacks this module} */
+    static Optional<String> neededByOrdinaryTest() {
+        return Optional.of(ConfigurationParameters.DROP_IN + "=true").filter(any -> mode().equals("explore"));
+    }
+
+    /** {@return the images that always run in Docker} */
+    public static List<String> dockerImages() {
+        return list(ConfigurationParameters.DROP_IN_DOCKER);
+    }
+
+    /** {@return the names of the variables, configs, files, commands and images that have no effect} */
+    public static List<String> ignored() {
+        return list(ConfigurationParameters.DROP_IN_IGNORE);
+    }
+
+    /** {@return whether the user accepts that a part has no effect} */
+    public static boolean ignores(String name) {
+        return ignored().contains(name);
+    }
+
+    /** {@return the setting, as {@code name=value}, that ignores some further parts} */
+    public static String ignoring(Collection<String> names) {
+        return withMore(ConfigurationParameters.DROP_IN_IGNORE, names);
+    }
+
+    /** {@return the setting, as {@code name=value}, that leaves a further image to Docker} */
+    public static String leavingToDocker(String image) {
+        return withMore(ConfigurationParameters.DROP_IN_DOCKER, List.of(image));
+    }
+
+    private static String withMore(String setting, Collection<String> more) {
+        return setting + "="
+                + Stream.concat(list(setting).stream(), more.stream())
+                        .distinct()
+                        .collect(Collectors.joining(","));
+    }
+
+    private static List<String> list(String setting) {
+        return PlatformFile.setting(setting).stream()
+                .flatMap(text -> Stream.of(text.split(",")))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /** {@return whether the brokers in Docker get links; empty if the user has not chosen} */
+    public static Optional<Boolean> linksBrokers() {
+        return PlatformFile.setting(ConfigurationParameters.DROP_IN_LINKS)
+                .map(any -> PlatformFile.isOn(ConfigurationParameters.DROP_IN_LINKS));
     }
 
     /** {@return whether the database of a container gets a link} */

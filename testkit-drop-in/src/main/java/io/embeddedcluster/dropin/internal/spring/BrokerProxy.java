@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopConfigException;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.util.ReflectionUtils;
@@ -16,17 +17,31 @@ import org.springframework.util.ReflectionUtils;
 /** Gives a {@link ServedBroker} the type {@code EmbeddedKafkaBroker}, which is a class in Spring Kafka 3.0, and an interface in later releases. */
 record BrokerProxy(ServedBroker broker) implements MethodInterceptor {
 
-    /** {@return the proxy} If the test names a subclass in a field or a parameter, the proxy has this class. */
-    EmbeddedKafkaBroker create(Class<?> testClass) {
+    /** {@return the proxy} It has the class that the test names in a field or a parameter, or else the class of Spring's own broker. */
+    EmbeddedKafkaBroker create(Class<?> testClass, boolean usesZooKeeper) {
         Stream<Class<?>> used = Stream.<Class<?>>iterate(testClass, Objects::nonNull, Class::getSuperclass)
                 .flatMap(type -> Stream.concat(
                         Stream.of(type.getDeclaredFields()).<Class<?>>map(Field::getType),
                         Stream.<Executable>concat(
                                         Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors()))
                                 .flatMap(code -> Stream.of(code.getParameterTypes()))));
-        Class<?> type = used.filter(each -> EmbeddedKafkaBroker.class.isAssignableFrom(each) && !each.isInterface())
+        return used.filter(each -> EmbeddedKafkaBroker.class.isAssignableFrom(each) && !each.isInterface())
                 .findFirst()
-                .orElse(EmbeddedKafkaBroker.class);
+                .map(this::proxyOf)
+                .orElseGet(() -> asOfSpring(usesZooKeeper));
+    }
+
+    /** A project can exclude the jars of Kafka's broker, which Spring's classes need. */
+    private EmbeddedKafkaBroker asOfSpring(boolean usesZooKeeper) {
+        try {
+            return proxyOf(Class.forName(
+                    "org.springframework.kafka.test.EmbeddedKafka" + (usesZooKeeper ? "ZK" : "Kraft") + "Broker"));
+        } catch (ClassNotFoundException | LinkageError | AopConfigException isMissing) {
+            return proxyOf(EmbeddedKafkaBroker.class);
+        }
+    }
+
+    private EmbeddedKafkaBroker proxyOf(Class<?> type) {
         ProxyFactory factory = new ProxyFactory();
         factory.setTargetClass(type);
         factory.setProxyTargetClass(true);

@@ -1,10 +1,15 @@
 package io.embeddedcluster.dropin.internal.spring;
 
+import io.embeddedcluster.ClusterBuilder;
+import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.UnaryOperator;
@@ -75,5 +80,29 @@ record BrokerSpec(EmbeddedKafka annotation, UnaryOperator<String> placeholders) 
     Optional<Integer> zookeeperPort() {
         return Optional.ofNullable((Integer) AnnotationUtils.getValue(annotation, "zookeeperPort"))
                 .filter(port -> port != 0);
+    }
+
+    /** {@return whether Spring's own broker would use ZooKeeper} Spring Kafka 3.0 has only such brokers, and Spring Kafka 4 has none. */
+    boolean usesZooKeeper() {
+        return AnnotationUtils.getValue(annotation, "zookeeperPort") != null
+                && !Objects.equals(AnnotationUtils.getValue(annotation, "kraft"), true);
+    }
+
+    /** {@return a builder for the brokers and their topics} */
+    ClusterBuilder builder(KafkaSetup setup) {
+        setup.ports().keySet().stream()
+                .filter(name -> setup.protocol(name) != SecurityProtocol.PLAINTEXT)
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new IllegalArgumentException("the listener " + name + " has the protocol "
+                            + setup.protocol(name) + " (expected: PLAINTEXT)");
+                });
+        int count = annotation.count() == 1 ? Settings.brokersForOne() : annotation.count();
+        ClusterBuilder builder = setup.builder(annotation.count(), count).firstBrokerId(0);
+        ProjectKafka.release(setup).ifPresent(builder::kafkaVersion);
+        topics().stream()
+                .distinct()
+                .forEach(topic -> builder.topic(TopicSpec.of(topic, annotation.partitions(), count)));
+        return builder;
     }
 }

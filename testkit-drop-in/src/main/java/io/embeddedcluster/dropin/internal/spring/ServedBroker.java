@@ -1,32 +1,24 @@
 package io.embeddedcluster.dropin.internal.spring;
 
-import io.embeddedcluster.Cluster;
-import io.embeddedcluster.ClusterBuilder;
-import io.embeddedcluster.TopicSpec;
-import io.embeddedcluster.dropin.internal.served.ForwardedPort;
-import io.embeddedcluster.dropin.internal.served.KafkaSetup;
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.host.live.HostPort;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -37,6 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.context.EmbeddedKafka;
+import org.springframework.kafka.test.core.BrokerAddress;
 
 /** A cluster with the methods of {@code EmbeddedKafkaBroker}, which {@link BrokerProxy} calls by their names. Threading: any thread. */
 final class ServedBroker {
@@ -44,91 +37,64 @@ final class ServedBroker {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final EmbeddedKafka annotation;
-    private final Cluster cluster;
+    private final BrokerSpec spec;
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
-    private final List<ForwardedPort> fixedPorts = new ArrayList<>();
-    private final Queue<Runnable> whenDestroyed = new ConcurrentLinkedQueue<>();
+    private final EmbeddedKafkaBroker proxy;
+    private volatile RunningBrokers brokers;
 
-    private ServedBroker(EmbeddedKafka annotation, Cluster cluster) {
-        this.annotation = annotation;
-        this.cluster = cluster;
+    private ServedBroker(BrokerSpec spec, Class<?> testClass) {
+        this.spec = spec;
+        annotation = spec.annotation();
+        topics.addAll(spec.topics());
+        proxy = new BrokerProxy(this).create(testClass, spec.usesZooKeeper());
+        brokers = RunningBrokers.start(spec, spec.fixedPorts(spec.setup()), proxy);
     }
 
     /** Starts the brokers, and sets the system properties that Spring Kafka sets. */
     static EmbeddedKafkaBroker start(EmbeddedKafka annotation, UnaryOperator<String> placeholders, Class<?> testClass) {
-        BrokerSpec spec = new BrokerSpec(annotation, placeholders);
-        KafkaSetup setup;
-        ServedBroker served;
         try {
-            int count = annotation.count() == 1 ? Settings.brokersForOne() : annotation.count();
-            setup = spec.setup();
-            ClusterBuilder builder = setup.builder(annotation.count(), count).firstBrokerId(0);
-            spec.topics().stream()
-                    .distinct()
-                    .forEach(topic -> builder.topic(TopicSpec.of(topic, annotation.partitions(), count)));
-            served = new ServedBroker(annotation, builder.start());
+            ServedBroker served = new ServedBroker(new BrokerSpec(annotation, placeholders), testClass);
+            Served.announce("@EmbeddedKafka of " + testClass.getSimpleName() + " is served at "
+                    + served.getBrokersAsString() + ".");
+            return served.proxy;
         } catch (IllegalArgumentException refusal) {
             throw new IllegalArgumentException(
                     "testkit-drop-in refuses @EmbeddedKafka of " + testClass.getName() + ": " + refusal.getMessage()
-                            + ". " + Settings.SWITCH_OFF + " starts Spring's broker.",
+                            + "." + RefusedPartException.advice(refusal).orElse("") + " " + Settings.SWITCH_OFF
+                            + " starts Spring's broker.",
                     refusal);
         }
-        try {
-            EmbeddedKafkaBroker broker = new BrokerProxy(served).create(testClass);
-            served.open(spec, setup, broker);
-            Served.announce("@EmbeddedKafka of " + testClass.getSimpleName() + " is served at "
-                    + served.getBrokersAsString() + ".");
-            return broker;
-        } catch (RuntimeException failure) {
-            served.destroy();
-            throw failure;
+    }
+
+    /** After {@link #destroy}, new brokers without data start at the same addresses. */
+    synchronized void afterPropertiesSet() {
+        if (brokers.isClosed()) {
+            brokers = RunningBrokers.start(
+                    spec, brokers.addresses().stream().map(HostPort::portOf).toList(), proxy);
+            addTopics(topics.stream()
+                    .filter(name -> !spec.topics().contains(name))
+                    .toArray(String[]::new));
         }
     }
 
-    private void open(BrokerSpec spec, KafkaSetup setup, EmbeddedKafkaBroker proxy) {
-        topics.addAll(spec.topics());
-        for (int port : spec.fixedPorts(setup)) {
-            fixedPorts.add(forward(
-                    port,
-                    cluster.brokers()
-                            .get(fixedPorts.size() % cluster.brokers().size())
-                            .address()));
-        }
-        spec.zookeeperPort().ifPresent(port -> forward(port, cluster.quorumConnectString()));
-        whenDestroyed.add(Served.add(proxy, cluster));
-        Stream.of(
-                        annotation.bootstrapServersProperty(),
-                        System.getProperty("spring.embedded.kafka.brokers.property", ""),
-                        "spring.embedded.kafka.brokers")
-                .filter(name -> !name.isBlank())
-                .forEach(name -> System.setProperty(name, getBrokersAsString()));
-        System.setProperty("spring.embedded.zookeeper.connect", getZookeeperConnectionString());
-    }
-
-    private ForwardedPort forward(int port, String server) {
-        ForwardedPort forwarded = new ForwardedPort(port);
-        whenDestroyed.add(forwarded::close);
-        forwarded.leadTo(Optional.of(server));
-        return forwarded;
-    }
-
-    void afterPropertiesSet() {}
-
-    void destroy() {
-        for (Runnable step = whenDestroyed.poll(); step != null; step = whenDestroyed.poll()) {
-            step.run();
-        }
-        Served.close(cluster);
+    synchronized void destroy() {
+        brokers.close();
     }
 
     String getBrokersAsString() {
-        return fixedPorts.isEmpty()
-                ? cluster.bootstrapServers()
-                : fixedPorts.stream().map(ForwardedPort::address).collect(Collectors.joining(","));
+        return String.join(",", brokers.addresses());
+    }
+
+    BrokerAddress getBrokerAddress(int index) {
+        return getBrokerAddresses()[index];
+    }
+
+    BrokerAddress[] getBrokerAddresses() {
+        return brokers.addresses().stream().map(BrokerAddress::fromAddress).toArray(BrokerAddress[]::new);
     }
 
     String getZookeeperConnectionString() {
-        return cluster.quorumConnectString();
+        return brokers.cluster().quorumConnectString();
     }
 
     Set<String> getTopics() {
@@ -171,8 +137,8 @@ final class ServedBroker {
         topics.addAll(List.of(names));
         return create(Stream.of(names)
                 .distinct()
-                .map(name -> new NewTopic(
-                        name, annotation.partitions(), (short) cluster.brokers().size()))
+                .map(name -> new NewTopic(name, annotation.partitions(), (short)
+                        brokers.cluster().brokers().size()))
                 .toList());
     }
 

@@ -9,6 +9,8 @@ import io.embeddedcluster.rabbitmq.internal.management.ApiResponse;
 import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,13 +46,20 @@ final class ManagementPort implements AutoCloseable {
     }
 
     private HttpEndpoint.Response answer(HttpEndpoint.Request http) {
-        ApiRequest request = new ApiRequest(
-                http.method(),
-                http.segments(),
-                http.query(),
-                http.headers(),
-                http.body(),
-                new ApiRequest.Listeners(endpoint.port(), hasTls));
+        ApiResponse response = ask(new ApiRequest(
+                http.method(), http.segments(), http.query(), http.headers(), http.body(), listeners(), false));
+        return new HttpEndpoint.Response(response.status(), response.json(), response.headers());
+    }
+
+    ApiResponse operate(String method, List<String> path, String body) {
+        return ask(new ApiRequest(method, path, Map.of(), Map.of(), body, listeners(), true));
+    }
+
+    private ApiRequest.Listeners listeners() {
+        return new ApiRequest.Listeners(endpoint.port(), hasTls);
+    }
+
+    private ApiResponse ask(ApiRequest request) {
         CompletableFuture<ApiResponse> answer = new CompletableFuture<>();
         RabbitNode run = Polling.ask(
                         "the node resumes",
@@ -60,8 +69,7 @@ final class ManagementPort implements AutoCloseable {
                 .flatMap(taken -> taken)
                 .orElseThrow(this::silent);
         Polling.await("the node answers", HttpEndpoint.REQUEST_TIMEOUT, () -> answer.isDone() || hasEnded(run));
-        ApiResponse response = Optional.ofNullable(answer.getNow(null)).orElseThrow(this::silent);
-        return new HttpEndpoint.Response(response.status(), response.json(), response.headers());
+        return Optional.ofNullable(answer.getNow(null)).orElseThrow(this::silent);
     }
 
     /** The node serves the request in a task of its own, so that a failure counts as a defect of the node. */

@@ -23,6 +23,7 @@ import io.embeddedcluster.rabbitmq.internal.cluster.NodeSetup;
 import io.embeddedcluster.rabbitmq.internal.definitions.Definitions;
 import io.embeddedcluster.rabbitmq.internal.definitions.Fields;
 import io.embeddedcluster.rabbitmq.internal.definitions.InvalidInputException;
+import io.embeddedcluster.rabbitmq.internal.management.ApiResponse;
 import io.embeddedcluster.rabbitmq.internal.message.Promise;
 import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
 import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
@@ -217,11 +218,21 @@ public final class NodesEngine extends RabbitEngine {
 
     @Override
     public InetSocketAddress management(int number) {
-        return managementPorts
-                .computeIfAbsent(
-                        number,
-                        key -> new ManagementPort(slots.get(number - 1), plan().httpPort(number), plan().hasTls()))
-                .address();
+        return managementPort(number).address();
+    }
+
+    /**
+     * Serves a request of the management API at the first node, with the rights of {@code rabbitmqctl}.
+     *
+     * @throws EngineException if the node does not answer
+     */
+    public ApiResponse operate(String method, List<String> path, String body) {
+        return managementPort(1).operate(method, path, body);
+    }
+
+    private ManagementPort managementPort(int number) {
+        return managementPorts.computeIfAbsent(
+                number, key -> new ManagementPort(slots.get(number - 1), plan().httpPort(number), plan().hasTls()));
     }
 
     private QueueDefinition definition(Resource name) {

@@ -9,6 +9,7 @@ import java.util.Map;
  * @param path the decoded segments, such as {@code api}, {@code queues} and {@code /}
  * @param query decoded
  * @param headers by their names in lower case
+ * @param isOfOperator whether the request stands for a call of {@code rabbitmqctl}, which needs no login
  */
 public record ApiRequest(
         String method,
@@ -16,7 +17,8 @@ public record ApiRequest(
         Map<String, String> query,
         Map<String, String> headers,
         String body,
-        Listeners listeners) {
+        Listeners listeners,
+        boolean isOfOperator) {
 
     /**
      * The facts about its ports that a node cannot see through its host.

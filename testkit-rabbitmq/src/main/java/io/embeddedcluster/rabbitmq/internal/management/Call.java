@@ -78,7 +78,9 @@ final class Call {
 
     Caller caller() {
         if (caller == null) {
-            caller = Caller.logIn(topology(), request.headers().getOrDefault("authorization", ""));
+            caller = request.isOfOperator()
+                    ? Caller.operator(namedHost())
+                    : Caller.logIn(topology(), request.headers().getOrDefault("authorization", ""));
         }
         return caller;
     }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.management;
 
+import io.embeddedcluster.rabbitmq.internal.definitions.Export;
+import io.embeddedcluster.rabbitmq.internal.topology.Permission;
 import io.embeddedcluster.rabbitmq.internal.topology.Topology;
 import io.embeddedcluster.rabbitmq.internal.topology.User;
 import io.embeddedcluster.rabbitmq.internal.topology.VirtualHost;
@@ -42,6 +44,18 @@ record Caller(User user) {
                 caller.hasTag("management") || caller.hasTag("policymaker") || caller.monitors(),
                 "Not management user");
         return caller;
+    }
+
+    /** {@return an administrator without a login} A channel needs a user, so it has the name of a user with all rights in the virtual host. */
+    static Caller operator(Optional<VirtualHost> host) {
+        String name = host.stream()
+                .flatMap(known -> known.permissions().stream())
+                .filter(rights -> Export.permission(rights)
+                        .equals(Export.permission(Permission.all(rights.virtualHost(), rights.user()))))
+                .map(Permission::user)
+                .findFirst()
+                .orElse("");
+        return new Caller(new User(name, "", User.DEFAULT_ALGORITHM, List.of("administrator")));
     }
 
     private static Optional<String> credentials(String authorization) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.rabbitmq.internal.management;
 
 import io.embeddedcluster.rabbitmq.internal.channel.Broker;
 import io.embeddedcluster.rabbitmq.internal.connection.ClientConnection;
+import io.embeddedcluster.rabbitmq.internal.definitions.Json;
 import io.embeddedcluster.rabbitmq.internal.replica.HostedQueues;
 import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
 import java.util.List;
@@ -43,6 +44,14 @@ public final class ManagementApi {
 
     /** Serves a request. The receiver gets one response, unless the node ends before. */
     public void serve(ApiRequest request, Consumer<ApiResponse> receiver) {
+        if (request.method().matches("GET|HEAD")
+                && String.join("", request.path()).isEmpty()) {
+            // Tests wait for the first page, which needs no login.
+            receiver.accept(ApiResponse.of(
+                    ApiResponse.OK,
+                    Json.object("title", "RabbitMQ Management", "note", "the testkit has no web pages")));
+            return;
+        }
         List<Routes.Route> ofPath = Routes.ALL.matching(request.path());
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         Routes.Route route = ofPath.stream()

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.CertificateFlaw;
 import io.embeddedcluster.internal.engine.Certificates;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.host.live.ServerCertificate;
+import javax.net.ssl.SSLContext;
 
 /** The certificates of the machines that the nodes of a cluster run on. Threading: any thread but an event loop. */
 final class MachineCertificates implements Certificates {
@@ -22,6 +23,11 @@ final class MachineCertificates implements Certificates {
     @Override
     public InjectedFault renew(String node) {
         return show(slotWithTls(node), ServerCertificate.valid(live.authority()));
+    }
+
+    @Override
+    public void use(String node, SSLContext keys) {
+        slotWithTls(node).show(new ServerCertificate(keys));
     }
 
     private NodeSlot<?> slotWithTls(String node) {

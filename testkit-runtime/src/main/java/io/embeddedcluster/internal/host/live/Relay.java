@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +49,8 @@ public final class Relay implements AutoCloseable {
     private @Nullable Channel listener;
     private boolean hasKeptConnections;
 
-    /** Null if the relay closes each new connection. */
-    private volatile @Nullable HostPort target;
+    /** Empty if the relay closes each new connection. */
+    private volatile Supplier<Optional<HostPort>> target = Optional::empty;
 
     /**
      * Creates a relay with a closed port.
@@ -120,13 +121,19 @@ public final class Relay implements AutoCloseable {
 
     /** Sends new connections to another address. Without an address, the relay closes them at once. */
     public void redirect(Optional<String> upstream) {
-        target = upstream.map(HostPort::parse).orElse(null);
+        Optional<HostPort> parsed = upstream.map(HostPort::parse);
+        target = () -> parsed;
+    }
+
+    /** As {@link #redirect}, but the event loop asks for each connection. So the supplier must not wait. */
+    public void follow(Supplier<Optional<String>> upstream) {
+        target = () -> upstream.get().map(HostPort::parse);
     }
 
     private String open(InetSocketAddress from) {
         ServerBootstrap bootstrap = RelaySockets.accepting(loop, client -> {
                     clients.add(client);
-                    Optional.ofNullable(target)
+                    target.get()
                             .ifPresentOrElse(
                                     to -> RelayedConnection.connect(client, to, up, down, connections), client::close);
                 })

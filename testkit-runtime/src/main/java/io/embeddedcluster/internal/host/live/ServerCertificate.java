@@ -18,6 +18,11 @@ public final class ServerCertificate {
     private final SSLContext context;
     private final AtomicLong timesShown = new AtomicLong();
 
+    /** Takes keys that the testkit has not made. */
+    public ServerCertificate(SSLContext context) {
+        this.context = context;
+    }
+
     private ServerCertificate(CertificateAuthority ofCluster, ServerKeys keys) {
         // Netty's builder would take 0.2 s in a new JVM: it reads all certificates that the JDK trusts, and encrypts
         // the key in a PKCS12 store.

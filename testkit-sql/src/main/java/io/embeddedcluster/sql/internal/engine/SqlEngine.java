@@ -66,7 +66,8 @@ public final class SqlEngine extends LiveEngine {
                 new NodeName(name),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new SqlNode(host, server, recording, expecting, this::onUnreachable));
+                host -> new SqlNode(host, server, recording, expecting, this::onUnreachable)
+                        .withVersionHint(database.versionHint()));
         watch = new TargetWatch(slot, new InetSocketAddress(server.address(), server.port()));
         node = new SlotControl(1, slot);
         slot.start();

@@ -32,6 +32,7 @@ public final class SqlNode implements NodeProgram {
     private final Set<String> facts = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
     private boolean hasRefusedWrite;
+    private String versionHint = "";
 
     /** Says for each failover whether it is over. */
     private final List<BooleanSupplier> failovers = new ArrayList<>();
@@ -67,6 +68,16 @@ public final class SqlNode implements NodeProgram {
         hasRefusedWrite = false;
         failovers.add(isOver);
         return failoverCount();
+    }
+
+    /** Adds a hint to those errors of new connections that an older PostgreSQL can cause. Returns this node. */
+    public SqlNode withVersionHint(String hint) {
+        versionHint = hint;
+        return this;
+    }
+
+    String versionHint() {
+        return versionHint;
     }
 
     void noteRefusedWrite() {

@@ -28,8 +28,9 @@ public final class ContainerDatabase implements AutoCloseable {
     private final Runnable removal;
     private final Runnable endOfOwning;
 
-    private ContainerDatabase(String name, Login admin, boolean isOwn, Optional<String> published, long seed) {
-        Database database = new Database(admin, isOwn && admin.hasDriver(), () -> {});
+    private ContainerDatabase(
+            String name, Login admin, boolean isOwn, Optional<String> published, long seed, String versionHint) {
+        Database database = new Database(admin, isOwn && admin.hasDriver(), () -> {}, versionHint);
         int port = HostPort.portOf(admin.url().address());
         if (isOwn) {
             SkippedTime.ownServer(port);
@@ -48,15 +49,16 @@ public final class ContainerDatabase implements AutoCloseable {
      * @param admin as for {@link Snapshots}
      * @param isOwn whether all data has come with this container, so that the testkit may change it
      * @param published the address that the test knows, if it is not the address of the link
+     * @param versionHint a sentence for the errors of a server that is older than the test expects; otherwise empty
      */
     public static synchronized ContainerDatabase link(
-            Login admin, boolean isOwn, Optional<String> published, long seed) {
+            Login admin, boolean isOwn, Optional<String> published, long seed, String versionHint) {
         String name = IntStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> "sql-" + number)
                 .filter(free -> !BY_NAME.containsKey(free))
                 .findFirst()
                 .orElseThrow();
-        ContainerDatabase made = new ContainerDatabase(name, admin, isOwn, published, seed);
+        ContainerDatabase made = new ContainerDatabase(name, admin, isOwn, published, seed, versionHint);
         BY_NAME.put(name, made);
         RunningClusters.add(made.member());
         return made;

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -46,20 +47,27 @@ public final class Scripts {
         }
     }
 
-    private static void runInOneDatabase(Login login, String script) {
+    /** {@return the statements of a script} */
+    public static List<String> statements(String script) {
         byte[] bytes = WITHOUT_EFFECT.matcher(script).replaceAll("").getBytes(StandardCharsets.UTF_8);
         int[] begins = IntStream.concat(
                         new SqlScanner(false, false)
                                 .scan(ByteBuffer.wrap(bytes)).stream().mapToInt(SqlStatement::beginIndex),
                         IntStream.of(bytes.length))
                 .toArray();
+        return IntStream.range(1, begins.length)
+                .mapToObj(index ->
+                        new String(bytes, begins[index - 1], begins[index] - begins[index - 1], StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    private static void runInOneDatabase(Login login, String script) {
         try (Connection connection = login.open();
                 Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, LIMIT_MILLIS);
             statement.setEscapeProcessing(false);
-            for (int index = 1; index < begins.length; index++) {
-                statement.execute(new String(
-                        bytes, begins[index - 1], begins[index] - begins[index - 1], StandardCharsets.UTF_8));
+            for (String each : statements(script)) {
+                statement.execute(each);
             }
         } catch (SQLException e) {
             throw new IllegalArgumentException("a script that fails with " + Login.withoutUrl(e), e);

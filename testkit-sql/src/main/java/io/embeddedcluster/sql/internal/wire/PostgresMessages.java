@@ -58,6 +58,21 @@ final class PostgresMessages {
         return of('E', "S" + severity + "\0V" + severity + "\0C" + sqlState + "\0M" + message + "\0\0");
     }
 
+    /** {@return an error whose hint ends with a further sentence} */
+    static ByteBuffer withHint(ByteBuffer error, String sentence) {
+        ByteBuffer body = error.duplicate().position(HEAD_BYTES);
+        StringBuilder others = new StringBuilder();
+        String hint = "H";
+        for (String field = text(body); !field.isEmpty(); field = text(body)) {
+            if (field.startsWith("H")) {
+                hint = field + " ";
+            } else {
+                others.append(field).append('\0');
+            }
+        }
+        return of('E', others + hint + sentence + "\0\0");
+    }
+
     static ByteBuffer execute(String portal) {
         return of('E', portal + "\0".repeat(1 + Integer.BYTES));
     }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,14 @@ public final class PostgresProtocol implements Protocol {
     private static final Pattern VERSION_FROM_10 = Pattern.compile("\\d\\d.*");
     private static final Pattern REPLICATION = Pattern.compile("\0replication\0(database|true|on|yes|1)\0");
 
+    /** An older server has these errors for syntax, functions, objects, columns, features, options and extensions that it lacks. */
+    private static final Set<String> OF_VERSION = Set.of("42601", "42883", "42704", "42703", "0A000", "22023", "58P01");
+
     private final Session session = new Session();
     private final PostgresRequests requests = new PostgresRequests(session);
     private final PostgresAnswers answers = new PostgresAnswers(session);
     private final boolean allowsTls;
+    private final String versionHint;
     private final Consumer<ByteBuffer> toClient;
     private @Nullable ByteBuffer injectedError;
 
@@ -58,8 +63,9 @@ public final class PostgresProtocol implements Protocol {
     private boolean endsWithTransaction;
 
     /** @param allowsTls otherwise the link declines the client's wish for TLS */
-    public PostgresProtocol(boolean allowsTls, Consumer<ByteBuffer> toClient) {
+    public PostgresProtocol(boolean allowsTls, String versionHint, Consumer<ByteBuffer> toClient) {
         this.allowsTls = allowsTls;
+        this.versionHint = versionHint;
         this.toClient = toClient;
     }
 
@@ -168,6 +174,8 @@ public final class PostgresProtocol implements Protocol {
         if (message.get(0) == 'E' && injectedError != null && session.sqlState.equals(INVALID_CURSOR)) {
             message = injectedError;
             answers.read(message);
+        } else if (message.get(0) == 'E' && !versionHint.isEmpty() && OF_VERSION.contains(session.sqlState)) {
+            message = PostgresMessages.withHint(message, versionHint);
         } else if (message.get(0) == 'D' && isAsking) {
             isolation = StandardCharsets.ISO_8859_1
                     .decode(message.duplicate().position(HEAD_BYTES + Short.BYTES + Integer.BYTES))

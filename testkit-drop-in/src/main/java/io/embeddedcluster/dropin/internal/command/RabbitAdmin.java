@@ -1,9 +1,8 @@
-package io.embeddedcluster.dropin.internal.image;
+package io.embeddedcluster.dropin.internal.command;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +17,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /** Executes {@code rabbitmqadmin declare}, which the methods of {@code RabbitMQContainer} call, as an import of definitions. */
-final class RabbitAdmin {
+public final class RabbitAdmin {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** For each kind of object, its list in the definitions, and the defaults of its fields. */
@@ -33,13 +32,17 @@ final class RabbitAdmin {
 
     private RabbitAdmin() {}
 
-    /** @throws IllegalArgumentException if the command is unknown, or if the node refuses it */
-    static void declare(RabbitCluster rabbit, List<String> command) {
+    /**
+     * Runs the program with these arguments.
+     *
+     * @throws IllegalArgumentException if the command is unknown, or if the node refuses it
+     */
+    public static Output declare(RabbitCluster rabbit, List<String> command) {
         int kindIndex = command.indexOf("declare") + 1;
-        String defaults = kindIndex < command.size() ? KINDS.get(command.get(kindIndex)) : null;
+        String defaults = kindIndex > 0 && kindIndex < command.size() ? KINDS.get(command.get(kindIndex)) : null;
         if (defaults == null) {
-            throw new IllegalArgumentException("the command " + ShownConfigs.command(command)
-                    + " (expected: a declaration of one of " + new TreeSet<>(KINDS.keySet()) + ")");
+            throw new IllegalArgumentException(
+                    "this action (expected: a declaration of one of " + new TreeSet<>(KINDS.keySet()) + ")");
         }
         JsonObject definitions = JsonParser.parseString(defaults).getAsJsonObject();
         JsonObject entry = definitions
@@ -69,9 +72,9 @@ final class RabbitAdmin {
         }
         try {
             post(rabbit, definitions.toString());
+            return Output.NONE;
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "the command " + ShownConfigs.command(command) + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("the answer " + e.getMessage(), e);
         }
     }
 

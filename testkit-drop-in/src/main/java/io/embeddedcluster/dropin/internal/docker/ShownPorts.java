@@ -1,0 +1,84 @@
+package io.embeddedcluster.dropin.internal.docker;
+
+import com.google.gson.JsonObject;
+import io.embeddedcluster.dropin.internal.image.DatabaseImage;
+import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.host.live.HostPort;
+import io.embeddedcluster.sql.internal.engine.Login;
+import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Our ports in front of the published ports of one container in Docker. Threading: any thread. */
+final class ShownPorts {
+    private final RealDocker docker;
+    private final Optional<ContainerSpec> spec;
+    private final Map<Integer, Optional<String>> addresses = new HashMap<>();
+    private final List<Runnable> closings = new ArrayList<>();
+
+    /** @param spec empty if this JVM has not created the container */
+    ShownPorts(RealDocker docker, Optional<ContainerSpec> spec) {
+        this.docker = docker;
+        this.spec = spec;
+    }
+
+    /** Changes one binding of an inspection. The first call for a port opens our port. */
+    synchronized void replace(int port, JsonObject binding) {
+        String published = binding.get("HostPort").getAsString();
+        if (published.matches("[1-9]\\d*")) {
+            addresses
+                    .computeIfAbsent(port, first -> open(port, "127.0.0.1:" + published))
+                    .ifPresent(address -> binding.addProperty("HostPort", Integer.toString(HostPort.portOf(address))));
+        }
+    }
+
+    private Optional<String> open(int port, String server) {
+        return spec.flatMap(known -> linkDatabase(known, port, server));
+    }
+
+    private Optional<String> linkDatabase(ContainerSpec known, int port, String server) {
+        return DatabaseImage.of(known.image())
+                .filter(kind -> kind.port() == port && Settings.linksDatabases())
+                .filter(kind -> mayLink(
+                        known,
+                        obstacle(known, port)
+                                .or(() -> Optional.of("its command names TLS")
+                                        .filter(any -> String.join(" ", known.command())
+                                                .matches(".*(ssl|secure.transport).*")))))
+                .map(kind -> {
+                    Login admin = kind.admin(
+                            server,
+                            name -> Optional.ofNullable(known.variables().get(name)));
+                    ContainerDatabase link = ContainerDatabase.link(
+                            admin, known.hasOnlyOwnData(), Optional.empty(), Settings.seed(), "");
+                    closings.add(() -> Served.close(link));
+                    return link.address();
+                });
+    }
+
+    private Optional<String> obstacle(ContainerSpec known, int port) {
+        return !docker.isLocal()
+                ? Optional.of("Docker runs on the host " + docker.host())
+                : Optional.of("it does not publish " + port + " at a random port")
+                        .filter(any -> !Objects.equals(known.ports().get(port), 0));
+    }
+
+    private static boolean mayLink(ContainerSpec known, Optional<String> obstacle) {
+        Served.announce(known.image()
+                + obstacle.map(reason -> " gets no link, because " + reason + ".")
+                        .orElse(" runs in Docker, behind a link."));
+        return obstacle.isEmpty();
+    }
+
+    /** Closes our ports. The next inspection of the running container opens new ports. */
+    synchronized void close() {
+        closings.forEach(Runnable::run);
+        closings.clear();
+        addresses.clear();
+    }
+}
