@@ -15,7 +15,7 @@ final class Containers {
     private Containers() {}
 
     static GenericContainer<?> redis() {
-        return new GenericContainer<>("redis:7-alpine").withExposedPorts(6379);
+        return new GenericContainer<>("redis:7").withExposedPorts(6379);
     }
 
     static Jedis client(GenericContainer<?> redis) {

@@ -29,6 +29,7 @@ import redis.clients.jedis.JedisCluster;
 /** A served container behaves as a container in Docker. */
 @Timeout(120)
 @Tag("versions")
+@SuppressWarnings("deprecation") // Projects still use the older API of Jedis.
 class RedisContainersTest {
     @BeforeEach
     void requireNoDocker() {

@@ -24,12 +24,19 @@ import java.util.stream.Collectors;
 public class SystemAdapter {
 
     private final String key;
+    private volatile boolean isBehindLink;
     private final Supplier<? extends List<? extends ClusterNode>> nodes;
 
     /** @param key under which an instance gets the addresses of the nodes */
     public SystemAdapter(String key, Supplier<? extends List<? extends ClusterNode>> nodes) {
         this.key = key;
         this.nodes = nodes;
+    }
+
+    /** Notes that the only node is a link to a broker that the testkit can neither stop nor look into. Returns this adapter. */
+    public final SystemAdapter behindLink() {
+        isBehindLink = true;
+        return this;
     }
 
     /**
@@ -192,9 +199,10 @@ public class SystemAdapter {
         return false;
     }
 
-    /** {@return why a link shows no moments of some connections, as a part of a sentence} */
+    /** {@return why a link lacks some moments or faults, as a part of a sentence} */
     public Optional<String> unreadReason() {
-        return Optional.empty();
+        return Optional.of("its real broker has no kills, failovers or other faults inside")
+                .filter(any -> isBehindLink);
     }
 
     /** {@return what the user must do so that each run begins with the same data, as whole sentences} */
@@ -214,7 +222,7 @@ public class SystemAdapter {
 
     /** {@return why the application needs real time, as a part of a sentence} */
     public Optional<String> againstSkippedTime() {
-        return Optional.empty();
+        return Optional.of("a real broker behind a link has its own clock").filter(any -> isBehindLink);
     }
 
     /** {@return whether each client waits for its answer, so that the stack of the test shows the test's own calls} Threading: any thread. */

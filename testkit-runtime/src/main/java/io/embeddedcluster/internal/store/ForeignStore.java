@@ -46,7 +46,7 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
     /** {@return the server at an address; empty if the testkit has started it} */
     static Optional<ForeignStore> server(InetSocketAddress address) {
         String host = address.getHostString();
-        return address.getAddress().isLoopbackAddress() && OwnPorts.have(address.getPort())
+        return OwnPorts.own(address)
                 ? Optional.empty()
                 : Optional.of(new ForeignStore(
                         Kind.SERVER, (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort()));

@@ -11,16 +11,19 @@ import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.engine.live.TargetWatch;
+import io.embeddedcluster.internal.engine.process.ClientRelay;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.ForeignPort;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Runs one node that passes each connection on to a service. So a link to a service has the faults, the journal and the lane of any node. */
-final class LinkEngine extends LiveEngine {
+class LinkEngine extends LiveEngine {
 
     private final NodeControl node;
     private final InetSocketAddress service;
@@ -28,17 +31,23 @@ final class LinkEngine extends LiveEngine {
     private volatile boolean followsService;
 
     LinkEngine(String name, InetSocketAddress service, long seed) {
-        this(new LiveNodes(seed), name, service);
+        this(name, service, seed, host -> Optional.empty());
     }
 
-    private LinkEngine(LiveNodes live, String name, InetSocketAddress service) {
+    /** @param protocol empty if all connections pass as bytes */
+    LinkEngine(String name, InetSocketAddress service, long seed, Function<Host, Optional<ClientRelay>> protocol) {
+        this(new LiveNodes(seed), name, service, protocol);
+    }
+
+    private LinkEngine(
+            LiveNodes live, String name, InetSocketAddress service, Function<Host, Optional<ClientRelay>> protocol) {
         super(live);
         this.service = service;
         NodeSlot<Forwarder> slot = live.add(
                 new NodeName(name),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new Forwarder(host, service, this::onConnectionEnded));
+                host -> new Forwarder(host, service, this::onConnectionEnded, protocol.apply(host)));
         watch = new TargetWatch(slot, service);
         node = new SlotControl(1, slot);
         slot.start();
@@ -94,15 +103,20 @@ final class LinkEngine extends LiveEngine {
         throw new UnsupportedOperationException("a link promises nothing");
     }
 
-    private record Forwarder(Host host, InetSocketAddress service, Runnable whenConnectionEnded)
+    private record Forwarder(
+            Host host, InetSocketAddress service, Runnable whenConnectionEnded, Optional<ClientRelay> protocol)
             implements NodeProgram {
 
         @Override
         public void start() {
             String address = service.getAddress().getHostAddress();
+            ClientRelay bytes = (client, connect) ->
+                    new LinkConversation(host, client.peer(), whenConnectionEnded).join(client, connect);
+            ClientRelay relay =
+                    protocol.map(known -> ProtocolChoice.between(known, bytes)).orElse(bytes);
             host.network()
-                    .listen(client -> new LinkConversation(host, client.peer(), whenConnectionEnded)
-                            .join(client, handler -> host.network().connect(address, service.getPort(), handler)));
+                    .listen(client ->
+                            relay.join(client, handler -> host.network().connect(address, service.getPort(), handler)));
         }
 
         @Override

@@ -10,10 +10,12 @@ import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
 import io.embeddedcluster.internal.kafka.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Kafka's protocol between one client and a real broker. Threading: the event loop of the node. */
-record BrokerConversation(RelayedExchanges exchanges, String peer) implements Conversation {
+record BrokerConversation(RelayedExchanges exchanges, String peer, Consumer<RelayedRequest> whenAnswered)
+        implements Conversation {
 
     /** A response may be longer than the longest request. */
     private static final int MOST_BYTES = 2 * KafkaFrameDecoder.DEFAULT_MAX_FRAME_BYTES;
@@ -97,7 +99,13 @@ record BrokerConversation(RelayedExchanges exchanges, String peer) implements Co
         @Override
         public ByteBuffer answered(ByteBuffer response) {
             talk.exchanges.observe(read, body(response));
+            talk.whenAnswered.accept(read);
             return response;
+        }
+
+        @Override
+        public boolean isInVain(ByteBuffer response) {
+            return talk.exchanges.isInVain(read, body(response));
         }
 
         @Override

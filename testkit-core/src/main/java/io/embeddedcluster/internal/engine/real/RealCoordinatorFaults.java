@@ -9,26 +9,15 @@ import io.embeddedcluster.internal.engine.kafka.TransactionSnapshot;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
-import io.embeddedcluster.internal.kafka.wire.MessageType;
-import io.embeddedcluster.internal.kafka.wire.RequestFrame;
-import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
-import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdRequest;
 import io.embeddedcluster.internal.kafka.wire.message.InitProducerIdResponse;
-import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
-import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ShareGroupHeartbeatResponse;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatResponse;
-import java.io.DataInputStream;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +37,6 @@ import org.apache.kafka.common.Node;
 record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions transactions, String addresses)
         implements CoordinatorFaults {
 
-    private static final short LEAVE_VERSION = 3;
     private static final short INIT_VERSION = 1;
     private static final short SHARE_VERSION = 1;
     private static final short STREAMS_VERSION = 0;
@@ -81,8 +69,8 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
     private boolean leave(GroupState group, String memberId) {
         return broker(group.coordinator())
                 .flatMap(broker -> group.isShareGroup()
-                        ? send(
-                                        broker,
+                        ? call(broker)
+                                .send(
                                         ApiKey.SHARE_GROUP_HEARTBEAT,
                                         SHARE_VERSION,
                                         new ShareGroupHeartbeatRequest()
@@ -91,8 +79,8 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
                                                 .memberEpoch(LAST_EPOCH),
                                         ShareGroupHeartbeatResponse.TYPE)
                                 .map(ShareGroupHeartbeatResponse::errorCode)
-                        : send(
-                                        broker,
+                        : call(broker)
+                                .send(
                                         ApiKey.STREAMS_GROUP_HEARTBEAT,
                                         STREAMS_VERSION,
                                         new StreamsGroupHeartbeatRequest()
@@ -111,8 +99,8 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
                 .memberId(memberId)
                 .shareSessionEpoch(LAST_EPOCH);
         brokers()
-                .forEach(broker ->
-                        send(broker, ApiKey.SHARE_ACKNOWLEDGE, SHARE_VERSION, last, ShareAcknowledgeResponse.TYPE));
+                .forEach(broker -> call(broker)
+                        .send(ApiKey.SHARE_ACKNOWLEDGE, SHARE_VERSION, last, ShareAcknowledgeResponse.TYPE));
     }
 
     private Stream<Node> brokers() {
@@ -126,23 +114,13 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
     /** Kafka's admin client can remove only static members, or all members. */
     private boolean expelConsumers(String groupId, Predicate<String> memberIds) {
         return describe(groupId)
-                .flatMap(group -> {
-                    List<LeaveGroupRequest.MemberIdentity> members = group.members().stream()
-                            .map(MemberDescription::consumerId)
-                            .filter(memberIds)
-                            .map(id -> new LeaveGroupRequest.MemberIdentity().memberId(id))
-                            .toList();
-                    return members.isEmpty()
-                            ? Optional.empty()
-                            : send(
-                                    group.coordinator(),
-                                    ApiKey.LEAVE_GROUP,
-                                    LEAVE_VERSION,
-                                    new LeaveGroupRequest().groupId(groupId).members(members),
-                                    LeaveGroupResponse.TYPE);
-                })
-                .filter(answer ->
-                        answer.members().stream().anyMatch(member -> member.errorCode() == ErrorCode.NONE.code()))
+                .filter(group -> call(group.coordinator())
+                        .expel(
+                                groupId,
+                                group.members().stream()
+                                        .map(MemberDescription::consumerId)
+                                        .filter(memberIds)
+                                        .toList()))
                 .isPresent();
     }
 
@@ -192,26 +170,11 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
                 .transactionTimeoutMs(Math.toIntExact(present.timeout().toMillis()));
         return broker(present.coordinator())
                 .flatMap(broker ->
-                        send(broker, ApiKey.INIT_PRODUCER_ID, INIT_VERSION, request, InitProducerIdResponse.TYPE))
+                        call(broker).send(ApiKey.INIT_PRODUCER_ID, INIT_VERSION, request, InitProducerIdResponse.TYPE))
                 .map(InitProducerIdResponse::errorCode);
     }
 
-    /** {@return the response; empty if the broker does not answer in time} */
-    private static <M extends WireMessage> Optional<M> send(
-            Node broker, ApiKey api, short version, WireMessage request, MessageType<M> response) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(broker.host(), broker.port()), Math.toIntExact(ANSWER_LIMIT.toMillis()));
-            socket.setSoTimeout(Math.toIntExact(ANSWER_LIMIT.toMillis()));
-            for (ByteBuffer part : RequestFrame.encode(api, version, 1, "testkit", request)) {
-                Channels.newChannel(socket.getOutputStream()).write(part);
-            }
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] frame = new byte[in.readInt()];
-            in.readFully(frame);
-            return Optional.of(ResponseFrame.parse(ByteBuffer.wrap(frame)).read(api, version, response));
-        } catch (IOException isDown) {
-            return Optional.empty();
-        }
+    private static BrokerCall call(Node broker) {
+        return new BrokerCall(new InetSocketAddress(broker.host(), broker.port()));
     }
 }

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
@@ -25,6 +26,7 @@ import io.embeddedcluster.internal.kafka.wire.message.MetadataResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.nio.ByteBuffer;
@@ -82,6 +84,16 @@ final class RelayedExchanges {
     /** {@return the response that refuses everything in a request; empty if the client wants no response} */
     Optional<List<ByteBuffer>> refusal(RelayedRequest request, ErrorCode error) {
         return request.known().flatMap(known -> refusals.refusal(known, error));
+    }
+
+    boolean isInVain(RelayedRequest request, ByteBuffer response) {
+        return request.known()
+                .filter(known -> switch (known.api()) {
+                    case FETCH -> Request.hasNoRecords(read(known, response, FetchResponse.TYPE));
+                    case SHARE_FETCH -> Request.hasNoRecords(read(known, response, ShareFetchResponse.TYPE));
+                    default -> false;
+                })
+                .isPresent();
     }
 
     /** Learns from a response, and reports the records that it acknowledges. */

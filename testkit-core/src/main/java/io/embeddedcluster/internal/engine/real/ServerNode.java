@@ -75,6 +75,6 @@ final class ServerNode extends ProcessNode {
 
     @Override
     protected StreamHandler acceptClient(Stream stream) {
-        return relay(stream, new BrokerConversation(exchanges, stream.peer()));
+        return relay(stream, new BrokerConversation(exchanges, stream.peer(), request -> {}));
     }
 }

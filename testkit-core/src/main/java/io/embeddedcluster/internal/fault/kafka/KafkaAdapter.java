@@ -1,13 +1,8 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.catalog.ClientCalls;
-import io.embeddedcluster.internal.catalog.ClientCalls.Call;
-import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
@@ -28,60 +23,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The moments of the clients of brokers and quorum nodes, and what the servers keep for these clients. */
-final class KafkaAdapter extends SystemAdapter {
+/** What brokers and quorum nodes keep for their clients, and their faults. */
+final class KafkaAdapter extends KafkaClientsAdapter {
 
-    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
-            List.of(
-                    Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic", "getClientId")
-                            .as(Kind.BATCHED),
-                    Call.of(
-                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",
-                                    "PRODUCE",
-                                    "topic")
-                            .as(Kind.RESULT),
-                    Call.of(
-                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onSendError",
-                                    "PRODUCE",
-                                    "topic")
-                            .as(Kind.RESULT),
-                    Call.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata", "METADATA")
-                            .as(Kind.PREPARING),
-                    Call.of("org.apache.kafka.clients.consumer.KafkaConsumer.poll", "FETCH", "clientId", "getClientId"),
-                    Call.of("org.apache.kafka.clients.consumer.KafkaShareConsumer.poll", "SHARE_FETCH", "clientId")),
-            Set.of(
-                    "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
-                    "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),
-            Set.of(
-                    "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
-                    "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"));
-
-    private static final Set<String> STARTING = Set.of(
-            "METADATA",
-            "JOIN_GROUP",
-            "CONSUMER_GROUP_HEARTBEAT",
-            "OFFSET_FETCH",
-            "LIST_OFFSETS",
-            "INIT_PRODUCER_ID",
-            "CREATE_TOPICS",
-            "CONNECT",
-            "ADD_WATCH");
-
-    static final String GROUP = "group";
     static final String TRANSACTION = "transactional id";
-
-    static final Set<String> ZNODE_WRITES =
-            Set.of("CREATE", "CREATE2", "CREATE_CONTAINER", "CREATE_TTL", "SET_DATA", "DELETE", "MULTI");
-    static final Set<String> ZNODE_READS = Set.of("GET_DATA", "GET_CHILDREN", "GET_CHILDREN2", "EXISTS");
-    private static final Set<String> CONFIRMING =
-            Set.of("OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", "SHARE_ACKNOWLEDGE", EdgeRequest.MESSAGE);
 
     private final KafkaNodes nodes;
     private final KafkaEngine engine;
     private final KafkaFaults faults;
 
     KafkaAdapter(KafkaNodes nodes, KafkaEngine engine, KafkaFaults faults) {
-        super("bootstrap.servers", nodes::brokers);
+        super(nodes::brokers);
         this.nodes = nodes;
         this.engine = engine;
         this.faults = faults;
@@ -140,51 +92,6 @@ final class KafkaAdapter extends SystemAdapter {
                 .filter(broker -> ports.containsKey(broker.name()))
                 .collect(Collectors.toMap(ClusterNode::id, broker -> Objects.requireNonNull(ports.get(broker.name()))));
         return Optional.of(new AdvertisedConnection(new AdvertisedAddresses("127.0.0.1", byId)));
-    }
-
-    @Override
-    public RequestRole role(String api) {
-        return switch (api) {
-            case "PRODUCE" -> RequestRole.SENDS;
-            case "FETCH", "SHARE_FETCH" -> RequestRole.RECEIVES;
-            default ->
-                ZNODE_WRITES.contains(api)
-                        ? RequestRole.WRITES
-                        : CONFIRMING.contains(api)
-                                ? RequestRole.CONFIRMS
-                                : ZNODE_READS.contains(api) ? RequestRole.READS : RequestRole.NONE;
-        };
-    }
-
-    @Override
-    public List<String> libraryPackages() {
-        return List.of(
-                "org.apache.kafka.clients.",
-                "org.apache.zookeeper.",
-                "org.apache.curator.",
-                "org.springframework.kafka.core.");
-    }
-
-    @Override
-    public List<String> consumerPackages() {
-        return List.of("org.apache.kafka.clients.consumer.");
-    }
-
-    @Override
-    public Optional<String> sendingThread(EdgeRequest request) {
-        return role(request.api()) == RequestRole.SENDS
-                ? Optional.of("kafka-producer-network-thread | " + request.clientId())
-                : Optional.empty();
-    }
-
-    @Override
-    public ClientCalls clientCalls() {
-        return CLIENT_CALLS;
-    }
-
-    @Override
-    public boolean startsClient(String api) {
-        return STARTING.contains(api);
     }
 
     @Override

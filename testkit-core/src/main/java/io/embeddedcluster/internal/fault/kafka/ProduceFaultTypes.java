@@ -30,11 +30,15 @@ record ProduceFaultTypes(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
 
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
-    List<FaultType> all() {
-        List<FaultType> all = new ArrayList<>(List.of(FaultType.before(
+    static FaultType refusal() {
+        return FaultType.before(
                         "refuse-records", 2, "{node} answered with an error that the producer does not retry", PRODUCE)
                 .decides(new Verdict.AnswerWithError("UNKNOWN_SERVER_ERROR"))
-                .with(LEAVES_NO_TRACE, SPARES_INPUT, FaultType.Trait.SUITS_FIRST_CALL)));
+                .with(LEAVES_NO_TRACE, SPARES_INPUT, FaultType.Trait.SUITS_FIRST_CALL);
+    }
+
+    List<FaultType> all() {
+        List<FaultType> all = new ArrayList<>(List.of(refusal()));
         if (nodes.brokers().size() > 1
                 && engine.capabilities()
                         .containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART, KafkaCapability.METADATA))) {

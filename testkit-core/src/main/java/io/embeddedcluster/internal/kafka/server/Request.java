@@ -358,7 +358,8 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         }
     }
 
-    private static boolean hasNoRecords(WireMessage response) {
+    /** {@return whether this is the response to a fetch, and is empty} */
+    public static boolean hasNoRecords(WireMessage response) {
         if (response instanceof ShareFetchResponse shared) {
             return shared.responses().stream()
                     .flatMap(topic -> topic.partitions().stream())

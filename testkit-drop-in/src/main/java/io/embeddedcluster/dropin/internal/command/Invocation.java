@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.config.SavedText;
 import io.embeddedcluster.internal.host.live.HostPort;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,8 @@ public record Invocation(List<String> arguments, String input, Inside inside) {
 
     static Socket connect(Optional<String> server) throws IOException {
         Socket socket = new Socket(
-                "127.0.0.1", HostPort.portOf(server.orElseThrow(() -> new ConnectException("Connection refused"))));
+                InetAddress.getAllByName("127.0.0.1")[0],
+                HostPort.portOf(server.orElseThrow(() -> new ConnectException("Connection refused"))));
         socket.setSoTimeout(Program.LIMIT_MILLIS);
         return socket;
     }

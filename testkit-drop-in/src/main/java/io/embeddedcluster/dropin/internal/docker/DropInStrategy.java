@@ -84,7 +84,7 @@ public final class DropInStrategy extends DockerClientProviderStrategy {
 
     @Override
     public synchronized String getDockerHostIpAddress() {
-        return RealDocker.find().map(RealDocker::host).orElse("localhost");
+        return RealDocker.find().map(RealDocker::shownHost).orElse("localhost");
     }
 
     @Override

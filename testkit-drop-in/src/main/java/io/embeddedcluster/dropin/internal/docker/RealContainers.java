@@ -78,7 +78,8 @@ final class RealContainers {
     /** Docker gives a container other ports at each start. */
     Response execute(String id, String action, Request request) {
         String realId = moved.getOrDefault(id, id);
-        if (action.matches("DELETE |POST /(kill|stop|restart)")) {
+        if (action.matches("DELETE |POST /(kill|stop|restart)")
+                && !Call.parameter(request, "signal").orElse("").matches(".*(STOP|CONT|HUP|USR.)")) {
             Optional.ofNullable(action.equals("DELETE ") ? ports.remove(realId) : ports.get(realId))
                     .ifPresent(ShownPorts::close);
         }
@@ -86,7 +87,13 @@ final class RealContainers {
         return action.equals("GET /json") ? Answer.with(response, this::showPorts) : response;
     }
 
+    /** observed: Podman 4.3 also shows the ports of a stopped container. */
     private void showPorts(JsonElement inspection) {
+        if (ContainerSpec.at(inspection.getAsJsonObject(), "State", "Running")
+                .filter(JsonElement::getAsBoolean)
+                .isEmpty()) {
+            return;
+        }
         ShownPorts shown =
                 ports.computeIfAbsent(idIn(inspection), ofEarlierJvm -> new ShownPorts(docker, Optional.empty()));
         ContainerSpec.at(inspection.getAsJsonObject(), "NetworkSettings", "Ports")

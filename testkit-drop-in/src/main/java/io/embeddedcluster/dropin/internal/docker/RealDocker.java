@@ -25,6 +25,9 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
 
     private static final class Holder {
         static final Optional<RealDocker> FOUND = search();
+
+        /** Testcontainers must get the same host for as long as its containers live. */
+        static final boolean RELAYS = Settings.linksBrokers().orElseGet(Settings::isSwitchOn);
     }
 
     static Optional<RealDocker> find() {
@@ -67,7 +70,26 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
 
     /** {@return whether clients would look for served ports on this machine} */
     boolean isLocal() {
+        return isLoopback() || isRelayed();
+    }
+
+    private boolean isLoopback() {
         return host().equals("localhost") || host().equals("127.0.0.1");
+    }
+
+    /** {@return whether each published port of another host has a port of ours in front of it} */
+    boolean isRelayed() {
+        return Holder.RELAYS && !isLoopback();
+    }
+
+    /** {@return the host that the tests get} */
+    String shownHost() {
+        return isRelayed() ? "localhost" : host();
+    }
+
+    /** {@return the address of a published port} */
+    String address(String port) {
+        return (isLoopback() ? "127.0.0.1" : host()) + ":" + port;
     }
 
     /** {@return the version of the API, and the logins for registries} */

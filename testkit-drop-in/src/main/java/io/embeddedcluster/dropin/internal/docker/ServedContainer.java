@@ -176,10 +176,18 @@ final class ServedContainer implements Surroundings {
     /** One container cannot renew a cluster of several containers. */
     private void register(RunningCluster cluster) {
         Runnable endOfRenewals = UndeclaredRun.allowRenewal(cluster, this::renew);
-        whenRemoved.addAll(List.of(Served.add(id(), cluster), endOfRenewals));
+        whenRemoved.addAll(List.of(add(cluster), endOfRenewals));
         if (servers().isShared()) {
             endOfRenewals.run();
         }
+    }
+
+    /** With Docker on another host, an ordinary build serves nothing. */
+    private Runnable add(RunningCluster cluster) {
+        if (placement.real().filter(RealDocker::isRelayed).isPresent()) {
+            Served.needSetting(cluster, Settings.LINKS_ON);
+        }
+        return Served.add(id(), cluster);
     }
 
     private void announce(Recipe recipe) {
@@ -208,7 +216,7 @@ final class ServedContainer implements Surroundings {
         Servers lasting = servers();
         Servers standIn = placement.start(recipe());
         changes.forEach(change -> change.accept(standIn));
-        Runnable removal = Served.add(id(), standIn.cluster().orElseThrow());
+        Runnable removal = add(standIn.cluster().orElseThrow());
         servers = standIn;
         hasStandIn = true;
         leadPorts(standIn);

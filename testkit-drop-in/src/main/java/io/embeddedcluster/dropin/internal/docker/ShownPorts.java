@@ -1,12 +1,19 @@
 package io.embeddedcluster.dropin.internal.docker;
 
 import com.google.gson.JsonObject;
+import io.embeddedcluster.dropin.internal.image.BrokerPorts;
 import io.embeddedcluster.dropin.internal.image.DatabaseImage;
+import io.embeddedcluster.dropin.internal.image.Images;
+import io.embeddedcluster.dropin.internal.served.ForwardedPort;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.host.live.HostPort;
+import io.embeddedcluster.internal.host.live.OwnPorts;
+import io.embeddedcluster.internal.host.live.Relay;
+import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,13 +39,49 @@ final class ShownPorts {
         String published = binding.get("HostPort").getAsString();
         if (published.matches("[1-9]\\d*")) {
             addresses
-                    .computeIfAbsent(port, first -> open(port, "127.0.0.1:" + published))
+                    .computeIfAbsent(port, first -> open(port, docker.address(published)))
                     .ifPresent(address -> binding.addProperty("HostPort", Integer.toString(HostPort.portOf(address))));
         }
     }
 
     private Optional<String> open(int port, String server) {
-        return spec.flatMap(known -> linkDatabase(known, port, server));
+        Optional<String> link =
+                spec.flatMap(known -> linkDatabase(known, port, server).or(() -> linkBroker(known, port, server)));
+        if (spec.filter(known -> Images.isReaper(known.image()) || (link.isPresent() && known.hasOnlyOwnData()))
+                .isPresent()) {
+            // Each worker has its own container, so the runs do not share this server.
+            SkippedTime.ownServer(HostPort.portOf(server));
+            closings.add(OwnPorts.addContainer(Relay.resolveUpstream(server)));
+        }
+        return link.or(() -> docker.isRelayed() ? Optional.of(relay(port, server)) : Optional.empty());
+    }
+
+    private String relay(int port, String server) {
+        ForwardedPort relay =
+                new ForwardedPort(spec.map(known -> known.ports().get(port)).orElse(0));
+        closings.add(relay::close);
+        relay.leadTo(Optional.of(server));
+        return relay.address();
+    }
+
+    /** An image that only its release has sent to Docker keeps its faults in an ordinary build. */
+    private Optional<String> linkBroker(ContainerSpec known, int port, String server) {
+        if (!Settings.linksBrokers()
+                .orElseGet(() -> Settings.isSwitchOn()
+                        || (docker.isLocal()
+                                && Images.differs(known.image())
+                                && !known.hasNetwork()
+                                && !known.image().isAmong(Settings.dockerImages())))) {
+            return Optional.empty();
+        }
+        return BrokerPorts.link(known.image(), known.variables(), port, server)
+                .filter(any -> mayLink(known, obstacle(known, port)))
+                .map(protocol -> {
+                    RunningCluster link = protocol.open(server, Settings.seed());
+                    Served.needSetting(link, Settings.LINKS_ON);
+                    closings.addAll(List.of(Served.add(link, link), () -> Served.close(link)));
+                    return link.nodes().get(0).address();
+                });
     }
 
     private Optional<String> linkDatabase(ContainerSpec known, int port, String server) {

@@ -2,7 +2,6 @@ package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
-import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -27,7 +27,7 @@ public final class Served {
     /** The key is the id of a container, or an {@code EmbeddedKafkaBroker}. The newest cluster is the first. */
     private static final Deque<Map.Entry<Object, RunningCluster>> ALL = new ConcurrentLinkedDeque<>();
 
-    private static final Map<RunningCluster, String> NEEDED_SETTINGS = new ConcurrentHashMap<>();
+    private static final Map<RunningCluster, Set<String>> NEEDED_SETTINGS = new ConcurrentHashMap<>();
     private static final Queue<RuntimeException> DEFECTS = new ConcurrentLinkedQueue<>();
 
     /** The clusters for which the test of this thread has asked. */
@@ -64,12 +64,14 @@ public final class Served {
         run.getWorldBy("DropIn.world()");
         Settings.neededByOrdinaryTest().ifPresent(run::needSetting);
         ALL.forEach(entry ->
-                Optional.ofNullable(NEEDED_SETTINGS.get(entry.getValue())).ifPresent(run::needSetting));
+                NEEDED_SETTINGS.getOrDefault(entry.getValue(), Set.of()).forEach(run::needSetting));
     }
 
     /** Notes that an ordinary test gets such a cluster only with a setting, given as {@code name=value}. */
     public static void needSetting(RunningCluster cluster, String setting) {
-        NEEDED_SETTINGS.put(cluster, setting);
+        NEEDED_SETTINGS
+                .computeIfAbsent(cluster, first -> ConcurrentHashMap.newKeySet())
+                .add(setting);
     }
 
     /** {@return an object that stands for the test of this thread; empty in the setup of a class} */
@@ -136,7 +138,7 @@ public final class Served {
                     .orElseThrow(() -> new IllegalStateException(
                             "testkit-drop-in serves no cluster (expected: a running container of a broker, or @EmbeddedKafka, without "
                                     + Settings.SWITCH_OFF + "; a broker in Docker needs -D"
-                                    + ConfigurationParameters.DROP_IN_LINKS + "=true)"));
+                                    + Settings.LINKS_ON + ")"));
         }
         JoinedWorld world = JoinedWorld.ofUser(List.of(members.get(0).cluster()));
         members.forEach(world::join);

@@ -17,6 +17,9 @@ public final class Settings {
     /** If the user ignores this name, the version of an image or of the project does not choose the server. */
     public static final String VERSION = "version";
 
+    /** The setting that gives the brokers in Docker their links in an ordinary build. */
+    public static final String LINKS_ON = ConfigurationParameters.DROP_IN_LINKS + "=true";
+
     private static final String BROKERS = "embeddedcluster.brokers";
     private static final int EXPLORED_BROKERS = 3;
 

@@ -4,11 +4,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.internal.catalog.ClientCalls;
-import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
@@ -28,29 +24,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The moments of the clients of Redis, and what the servers know about these clients. */
-final class RedisAdapter extends SystemAdapter {
-
-    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
-            List.of(
-                    Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType"),
-                    Call.of("org.redisson.command.CommandAsyncService.async", "", "getName")),
-            Set.of(),
-            Set.of(
-                    "redis.clients.jedis.Jedis.blpop",
-                    "redis.clients.jedis.Jedis.brpop",
-                    "redis.clients.jedis.UnifiedJedis.blpop",
-                    "redis.clients.jedis.UnifiedJedis.brpop"));
-
-    private static final Set<String> STARTING =
-            Set.of("HELLO", "AUTH", "SELECT", "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "SCRIPT", "SENTINEL", "CLUSTER");
+/** What the servers of Redis know about their clients, and their faults. */
+final class RedisAdapter extends RedisClientsAdapter {
 
     private static final Set<String> SUBSCRIBING = Vocabulary.words("subscribe psubscribe ssubscribe");
-    private static final Set<String> SENDING = Vocabulary.words("LPUSH RPUSH LPUSHX RPUSHX XADD PUBLISH SPUBLISH");
-    private static final Set<String> RECEIVING = Vocabulary.words(
-            "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX ZMPOP BZPOPMIN BZPOPMAX BZMPOP");
-
-    private static final Set<String> REPLACING = Vocabulary.words("SET SETEX PSETEX MSET DEL UNLINK");
 
     private static final Pattern ERROR_CODE = Pattern.compile("\\berror=\"([A-Z]+) ");
     private static final int MANY_ERRORS = 10;
@@ -59,7 +36,7 @@ final class RedisAdapter extends SystemAdapter {
     private final Operator operator;
 
     RedisAdapter(Operator operator, ServerFaults faults) {
-        super("redis.nodes", operator.nodes());
+        super(operator.nodes());
 
         this.faults = faults;
         this.operator = operator;
@@ -99,31 +76,6 @@ final class RedisAdapter extends SystemAdapter {
     @Override
     public boolean hasTls() {
         return operator.plan().hasTls();
-    }
-
-    @Override
-    public RequestRole role(String api) {
-        if (SENDING.contains(api)) {
-            return RequestRole.SENDS;
-        }
-        if (RECEIVING.contains(api)) {
-            return RequestRole.RECEIVES;
-        }
-        if (api.equals(EdgeRequest.MESSAGE)) {
-            return RequestRole.CONFIRMS;
-        }
-        if (CommandNames.onlyReads(api)) {
-            return RequestRole.READS;
-        }
-        if (api.equals("RESTORE-ASKING")) {
-            return RequestRole.NONE; // a server sends it when a slot moves
-        }
-        return api.equals("EXEC") || CommandNames.hasKeys(api) ? RequestRole.WRITES : RequestRole.NONE;
-    }
-
-    @Override
-    public boolean replacesValue(EdgeRequest request) {
-        return REPLACING.contains(request.api());
     }
 
     @Override
@@ -191,21 +143,6 @@ final class RedisAdapter extends SystemAdapter {
                 .filter(each -> each.getValue() >= MANY_ERRORS)
                 .map(each -> each.getKey() + " " + each.getValue() + " times")
                 .toList();
-    }
-
-    @Override
-    public ClientCalls clientCalls() {
-        return CLIENT_CALLS;
-    }
-
-    @Override
-    public List<String> libraryPackages() {
-        return List.of("redis.clients.", "io.lettuce.", "org.redisson.", "org.springframework.data.redis.");
-    }
-
-    @Override
-    public boolean startsClient(String api) {
-        return STARTING.contains(api);
     }
 
     @Override

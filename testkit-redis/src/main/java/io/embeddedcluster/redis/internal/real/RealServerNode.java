@@ -7,14 +7,9 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Network;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
-import io.embeddedcluster.redis.internal.command.Settings;
-import io.embeddedcluster.redis.internal.history.WriteLedger;
-import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** The node in front of one real Redis server. Threading: the event loop of the node. */
 final class RealServerNode extends ProcessNode {
@@ -24,7 +19,6 @@ final class RealServerNode extends ProcessNode {
     private final List<ServerPorts> servers;
     private final SentinelSpec sentinels;
 
-    /** This server never starts. It only knows which arguments of a command are keys. */
     private final RedisNode commands;
 
     RealServerNode(
@@ -34,13 +28,7 @@ final class RealServerNode extends ProcessNode {
         this.own = own;
         this.servers = servers;
         this.sentinels = sentinels;
-        this.commands = new RedisNode(
-                host,
-                new NodeSetup(
-                        new Settings(Map.of()),
-                        (address, port) -> Optional.empty(),
-                        AssertionError::new,
-                        new WriteLedger()));
+        this.commands = RedisRelay.commands(host);
     }
 
     @Override

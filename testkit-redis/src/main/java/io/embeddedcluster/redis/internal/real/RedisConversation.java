@@ -1,5 +1,7 @@
 package io.embeddedcluster.redis.internal.real;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.engine.process.Conversation;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** RESP between one client and a real server. Threading: the event loop of the node. */
 final class RedisConversation implements Conversation {
@@ -29,6 +32,10 @@ final class RedisConversation implements Conversation {
     private static final long MOST_WAITING_BYTES = HeapShare.limit(1 << 30);
 
     private static final Set<String> WITH_PORTS = Set.of("CLUSTER", "INFO", "ROLE");
+
+    private static final List<ByteBuffer> EMPTY_REPLIES = Stream.of("$-1", "*-1", "_", "*0", "~0", "%0")
+            .map(reply -> UTF_8.encode(reply + "\r\n"))
+            .toList();
 
     private final String peer;
     private final Function<List<Bytes>, List<RequestSubject>> keys;
@@ -177,6 +184,11 @@ final class RedisConversation implements Conversation {
             return WITH_PORTS.contains(name) || response.get(response.position()) == '-'
                     ? ports.forClient(response)
                     : response;
+        }
+
+        @Override
+        public boolean isInVain(ByteBuffer response) {
+            return EMPTY_REPLIES.contains(response);
         }
 
         @Override

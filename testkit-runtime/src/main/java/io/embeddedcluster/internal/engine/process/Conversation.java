@@ -43,6 +43,11 @@ public interface Conversation {
         /** Learns from the response, and returns the frame for the client. */
         ByteBuffer answered(ByteBuffer response);
 
+        /** {@return whether a response has nothing that the client has asked for, as a fetch without records} */
+        default boolean isInVain(ByteBuffer response) {
+            return false;
+        }
+
         /** {@return the frame that answers the request with this error; empty if the client expects no response} */
         Optional<ByteBuffer> refusal(String error);
 

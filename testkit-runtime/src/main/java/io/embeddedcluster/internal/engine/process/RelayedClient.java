@@ -153,7 +153,8 @@ final class RelayedClient implements StreamHandler {
             if (host.edge().rules() == null) {
                 respond(response);
             } else {
-                new ResponsePassage(exchange, response).release(exchange.atEdge());
+                new ResponsePassage(exchange, response)
+                        .release(exchange.isInVain(response) ? exchange.atEdge().inVain() : exchange.atEdge());
             }
         }
     }

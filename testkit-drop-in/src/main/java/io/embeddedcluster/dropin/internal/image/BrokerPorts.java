@@ -1,0 +1,53 @@
+package io.embeddedcluster.dropin.internal.image;
+
+import io.embeddedcluster.dropin.internal.served.KafkaSetup;
+import io.embeddedcluster.internal.engine.real.LinkedBroker;
+import io.embeddedcluster.internal.fault.kafka.LinkedKafkaAdapter;
+import io.embeddedcluster.internal.world.BrokerLink;
+import io.embeddedcluster.rabbitmq.internal.catalog.RabbitClientsAdapter;
+import io.embeddedcluster.rabbitmq.internal.real.RabbitRelay;
+import io.embeddedcluster.redis.internal.catalog.RedisClientsAdapter;
+import io.embeddedcluster.redis.internal.real.RedisRelay;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Knows the brokers in Docker by their ports and variables, so that a team's own image gets a link too. */
+public final class BrokerPorts {
+    private static final int REDIS = 6379;
+    private static final int AMQP = 5672;
+    private static final int KAFKA = 9092;
+    private static final int ZOOKEEPER = 2181;
+
+    /** The ports of OpenWire, STOMP, MQTT, NATS, Pulsar, and of AMQP with TLS. */
+    private static final Set<Integer> OF_OTHER_BROKERS = Set.of(61616, 61613, 1883, 4222, 6650, 5671);
+
+    private BrokerPorts() {}
+
+    /**
+     * Returns the link for a port of a container; empty if no broker is known there.
+     *
+     * @param server the published address
+     */
+    public static Optional<BrokerLink> link(ImageName image, Map<String, String> variables, int port, String server) {
+        String listeners = variables.getOrDefault(
+                "KAFKA_LISTENERS",
+                variables.getOrDefault(
+                        "KAFKA_CFG_LISTENERS", image.is(".*(kafka|redpanda).*") ? "PLAINTEXT://:" + KAFKA : ""));
+        if (new KafkaSetup(Map.of("listeners", listeners)).ports().containsValue(port)) {
+            LinkedBroker broker = new LinkedBroker(server);
+            return Optional.of(new BrokerLink(
+                    "broker", host -> Optional.of(broker.relay(host)), link -> new LinkedKafkaAdapter(broker, link)));
+        } else if (port == REDIS) {
+            return Optional.of(
+                    new BrokerLink("redis", host -> Optional.of(RedisRelay.on(host)), RedisClientsAdapter::new));
+        } else if (port == AMQP && !image.is(Images.JMS)) {
+            return Optional.of(
+                    new BrokerLink("rabbit", host -> Optional.of(RabbitRelay.on(host)), RabbitClientsAdapter::new));
+        }
+        return Optional.of(BrokerLink.ofBytes("port" + port))
+                .filter(any -> port == AMQP
+                        || OF_OTHER_BROKERS.contains(port)
+                        || (port == ZOOKEEPER && image.is(Images.ZOOKEEPER)));
+    }
+}

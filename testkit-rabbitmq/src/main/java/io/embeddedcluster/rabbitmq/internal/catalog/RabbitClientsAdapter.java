@@ -1,0 +1,86 @@
+package io.embeddedcluster.rabbitmq.internal.catalog;
+
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The moments of the clients of RabbitMQ. */
+public class RabbitClientsAdapter extends SystemAdapter {
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            List.of(
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicPublish", "PUBLISH", 2),
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicGet", "GET", 1),
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicConsume", EdgeRequest.MESSAGE, 1),
+                    Call.of("com.rabbitmq.client.impl.ChannelN.open", "CHANNEL_OPEN")
+                            .as(Kind.PREPARING)),
+            Set.of(
+                    "com.rabbitmq.client.impl.ChannelN.basicGet",
+                    "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",
+                    "org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer.executeListener"),
+            Set.of(
+                    "org.springframework.amqp.rabbit.core.RabbitTemplate.receive",
+                    "org.springframework.amqp.rabbit.core.RabbitTemplate.receiveAndConvert"));
+    private static final Set<String> STARTING =
+            Set.of("CHANNEL_OPEN", "EXCHANGE_DECLARE", "QUEUE_DECLARE", "QUEUE_BIND");
+    /** The default of amqp-client and of Spring's listener containers. */
+    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
+
+    /** Makes the adapter of these servers. */
+    public RabbitClientsAdapter(Supplier<? extends List<? extends ClusterNode>> nodes) {
+        super("rabbitmq.nodes", nodes);
+    }
+
+    @Override
+    public RequestRole role(String api) {
+        return switch (api) {
+            case "PUBLISH" -> RequestRole.SENDS;
+            case "GET" -> RequestRole.RECEIVES;
+            case "CONSUME" -> RequestRole.SUBSCRIBES;
+            case EdgeRequest.MESSAGE -> RequestRole.DELIVERS;
+            case "TX_COMMIT" -> RequestRole.WRITES;
+            case "ACK", "NACK", "REJECT" -> RequestRole.CONFIRMS;
+            default -> RequestRole.NONE;
+        };
+    }
+
+    @Override
+    public List<String> libraryPackages() {
+        return List.of("com.rabbitmq.client.", "org.springframework.amqp.");
+    }
+
+    @Override
+    public ClientCalls clientCalls() {
+        return CLIENT_CALLS;
+    }
+
+    @Override
+    public boolean startsClient(String api) {
+        return STARTING.contains(api);
+    }
+
+    @Override
+    public boolean mayLeadTo(RequestSubject target, String queue) {
+        return target.kind().equals(Subjects.EXCHANGE) || super.mayLeadTo(target, queue);
+    }
+
+    /** A client acknowledges each delivery only once, while a message that it requeues can come for ever. */
+    @Override
+    public boolean showsProgress(String api) {
+        return api.equals("ACK") || super.showsProgress(api);
+    }
+
+    @Override
+    public Duration reconnectPause() {
+        return RECONNECT_PAUSE;
+    }
+}
