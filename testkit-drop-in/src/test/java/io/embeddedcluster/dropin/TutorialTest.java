@@ -44,7 +44,7 @@ class TutorialTest {
         assertThat(build.failures)
                 .singleElement()
                 .asString()
-                .contains("[\"coat\", \"coat\", \"hat\"]", "\"lose-answer\"");
+                .contains("[\"coat\", \"coat\", \"hat\"]", "\"lose-answer\"", "made the call that met the fault");
     }
 
     @Test
@@ -52,6 +52,7 @@ class TutorialTest {
     void regressionTestFailsBeforeTheCorrection() {
         assertThat(Build.of(UncorrectedTestCase.class, Map.of()).failures)
                 .singleElement()
+                .satisfies(failure -> assertThat(failure).hasStackTraceContaining("Picture of the run: file:"))
                 .asString()
                 .contains("[\"coat\", \"coat\", \"hat\"]");
     }

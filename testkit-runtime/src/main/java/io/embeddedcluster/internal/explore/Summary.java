@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.cause.Find;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Shard;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,9 +113,9 @@ public record Summary(
         return rows.stream().noneMatch(row -> row.result().isJudged());
     }
 
-    /** {@return whether the test must wait for the next build} */
+    /** {@return whether the test must wait for the next build} In each release, only this obstacle names the setting. */
     public boolean isPostponed() {
-        return obstacle.equals(NO_TIME);
+        return obstacle.contains(Budget.MINUTES);
     }
 
     /** {@return the reason and the remedy, if no case was judged} */
@@ -174,7 +176,7 @@ public record Summary(
     private String firstLine() {
         long acceptedCount = count(Result.Category.ACCEPTED);
         return title() + "judged "
-                + rows.stream().filter(row -> row.result().isJudged()).count() + " of " + number(rows.size(), "case")
+                + count(Result::isJudged) + " of " + number(rows.size(), "case")
                 + " in " + time.toSeconds() + " s: "
                 + count(Result.Category.PASSED) + " passed, "
                 + number(count(Result.Category.VIOLATION), "violation") + ", "
@@ -187,7 +189,7 @@ public record Summary(
 
     /** {@return one line with the number of finds, or with the fact that there is no result} */
     public String lastLine() {
-        long findCount = rows.stream().filter(row -> row.result().isFind()).count();
+        long findCount = count(Result::isFind);
         if (!obstacle.isEmpty() || isWithoutResult()) {
             return "Result: " + (obstacle.isEmpty() ? "no case could be judged." : "not explored.");
         }
@@ -209,7 +211,12 @@ public record Summary(
     }
 
     private long count(Result.Category category) {
-        return rows.stream().filter(row -> row.result().category() == category).count();
+        return count(result -> result.category() == category);
+    }
+
+    /** {@return the number of the cases with some results} */
+    public long count(Predicate<Result> isCounted) {
+        return rows.stream().map(Row::result).filter(isCounted).count();
     }
 
     /** {@return a count with its noun} */
@@ -238,7 +245,9 @@ public record Summary(
             lines.add("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.");
         }
         lines.addAll(remarks);
-        rows.stream().filter(row -> row.result().isFind()).forEach(row -> lines.add("Find: " + row.failure()));
+        rows.stream()
+                .filter(row -> row.result().isFind())
+                .forEach(row -> lines.add("Find: " + Find.inSummary(row.failure())));
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         rows.stream()

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
 record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     private static final int MOST_CHARS = 600;
+
+    /** The labelled lines of a find that explain it. */
+    private static final Pattern CAUSE = Pattern.compile("(?m)^ {2}(Fault|Line|Then|Cure) +(.*)");
 
     record Link(String text, String address) {}
 
@@ -39,7 +43,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     String html() {
         List<Summary> all = overview.summaries().stream()
-                .sorted(Comparator.comparing((Summary summary) -> count(summary, Result::isFind) == 0)
+                .sorted(Comparator.comparing((Summary summary) -> summary.count(Result::isFind) == 0)
                         .thenComparing(summary -> !summary.obstacle().isEmpty())
                         .thenComparing(OverviewMarkup::name))
                 .toList();
@@ -91,9 +95,12 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
         String name = links.ofFind(summary, find)
                 .map(address -> html(new Link(find.name(), address)))
                 .orElse(escaped(find.name()));
-        return "<li><b>" + escaped(name(summary)) + "</b>: "
-                + (find.result() == Result.DEADLINE ? "deadline" : "violation") + " after " + name + "<br>"
-                + escaped(find.failure().lines().findFirst().orElse("")) + "</li>";
+        String harm = find.failure().lines().findFirst().orElse("").replaceFirst(" \\| \\S+:\\d+ .*", "");
+        String cause = CAUSE.matcher(find.failure())
+                .results()
+                .map(fact -> "<br><b>" + fact.group(1) + "</b> " + escaped(fact.group(2)))
+                .collect(Collectors.joining());
+        return "<li><b>" + escaped(harm) + "</b><br>" + escaped(name(summary)) + ", after " + name + cause + "</li>";
     }
 
     private String line(Summary summary) {
@@ -112,15 +119,15 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 "td",
                 Stream.of(
                         test + gaps,
-                        count(summary, Result::isFind) == 0 ? result : "<b class=\"toned BROKEN\">" + result + "</b>",
-                        count(summary, Result::isJudged) + " of "
+                        summary.count(Result::isFind) == 0 ? result : "<b class=\"toned BROKEN\">" + result + "</b>",
+                        summary.count(Result::isJudged) + " of "
                                 + summary.rows().size(),
                         coverage(summary, ArmedFault.Aim::moment),
                         coverage(summary, ArmedFault.Aim::fault),
-                        count(summary, each -> each.category() == Category.PASSED),
-                        count(summary, each -> each.isJudged() && each.category() != Category.PASSED),
-                        count(summary, each -> each.category() == Category.UNKNOWN),
-                        count(summary, each -> each.category() == Category.NOT_TRIED),
+                        summary.count(each -> each.category() == Category.PASSED),
+                        summary.count(each -> each.isJudged() && each.category() != Category.PASSED),
+                        summary.count(each -> each.category() == Category.UNKNOWN),
+                        summary.count(each -> each.category() == Category.NOT_TRIED),
                         summary.time().toSeconds() + " s"));
     }
 
@@ -132,13 +139,6 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 .distinct()
                 .count();
         return distinctCount.apply(Result::isJudged) + " of " + distinctCount.apply(any -> true);
-    }
-
-    static long count(Summary summary, Predicate<Result> isCounted) {
-        return summary.rows().stream()
-                .map(Summary.Row::result)
-                .filter(isCounted)
-                .count();
     }
 
     /** {@return the name of a test without its package} */

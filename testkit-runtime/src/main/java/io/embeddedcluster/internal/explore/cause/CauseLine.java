@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.explore.trial.FailedTest;
 import io.embeddedcluster.internal.explore.trial.FailureTimes;
+import io.embeddedcluster.internal.explore.trial.StateReader;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.Step;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the third line of a {@link Find}. A check follows one message, and knows its reason. Without a check, the line lists differences from the runs
+ * Writes the line "Then" of a {@link Find}. A check follows one message, and knows its reason. Without a check, the line lists differences from the runs
  * without faults. The world of the run must still be open.
  */
 final class CauseLine {
@@ -29,6 +30,7 @@ final class CauseLine {
     private static final int MOST_FINDINGS = 2;
 
     private final FailedTest failed;
+    private final Optional<Difference> harm;
     private final Optional<String> reason;
     private final List<String> deaths;
     private final String failure;
@@ -36,13 +38,20 @@ final class CauseLine {
     /** The steps of all clients until the failure, oldest first. */
     private final List<Step> steps;
 
-    /**
+    /* @param harm the difference that the first line of the find has
+     **
      * @param reason what a check says about its message
      * @param deaths one sentence for each dead thread of an instance
      * @param failure the text with which the test has failed
      */
-    CauseLine(FailedTest failed, Optional<String> reason, List<String> deaths, String failure) {
+    CauseLine(
+            FailedTest failed,
+            Optional<Difference> harm,
+            Optional<String> reason,
+            List<String> deaths,
+            String failure) {
         this.failed = failed;
+        this.harm = harm;
         this.reason = reason;
         this.deaths = deaths;
         this.failure = failure;
@@ -74,7 +83,7 @@ final class CauseLine {
             return reason.orElse(
                     failed.times().mayHaveRepeatedWrite()
                             ? "the server has handled the write whose answer was lost, and then a further write of this kind"
-                            : "the testkit has found no difference from the runs without faults, other than the fault");
+                            : "the testkit has found no further difference from the runs without faults");
         }
         return reason.map(known -> known + ". This run also differs").orElse("this run differs")
                 + " from the runs without faults: " + String.join("; ", differences);
@@ -88,14 +97,33 @@ final class CauseLine {
                                 reason.isEmpty(),
                                 failed.differences().stream()
                                         .limit(MOST_FINDINGS)
+                                        .filter(each -> !harm.equals(Optional.of(each)))
                                         .map(Difference::toString)),
                         deaths.stream().limit(1),
                         only(reason.isEmpty(), findings()),
+                        only(
+                                harm.filter(each -> each.harm() == Difference.Harm.DOUBLED)
+                                                .isPresent()
+                                        && failed.findings().isEmpty()
+                                        && !failed.times().mayHaveRepeatedWrite(),
+                                Stream.of(failed).flatMap(CauseLine::repeatedStep)),
                         firstRefusal().stream(),
                         silentStart().stream(),
                         only(failed.hasWaited() || failed.differences().isEmpty(), newFacts()),
                         only(reason.isEmpty() && failed.hasWaited(), endOfWrites.stream()))
                 .flatMap(some -> some);
+    }
+
+    /** The history has no finding for a consumer that got its partitions before the test method. */
+    private static Stream<String> repeatedStep(FailedTest failed) {
+        return StateReader.stories(failed.trial().world())
+                .flatMap(story -> story.steps().stream()
+                        .filter(step -> story.steps().stream()
+                                .anyMatch(other -> other.micros() < step.micros()
+                                        && other.action().equals(step.action())
+                                        && other.detail().equals(step.detail())))
+                        .map(step -> "the message " + story.id() + " had the step \"" + step.action() + "\" again"))
+                .limit(1);
     }
 
     /** {@return what the servers know only in this run} */
