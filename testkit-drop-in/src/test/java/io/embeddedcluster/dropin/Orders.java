@@ -15,7 +15,9 @@ final class Orders {
 
     static void send(String servers, String value) throws Exception {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", servers), new StringSerializer(), new StringSerializer())) {
+                Map.of("bootstrap.servers", servers, "client.id", "shop"),
+                new StringSerializer(),
+                new StringSerializer())) {
             producer.send(new ProducerRecord<>("orders", value)).get();
         }
     }
@@ -25,5 +27,17 @@ final class Orders {
         Cluster cluster = DropIn.clusterOf(container);
         assertThat(cluster.records("orders")).hasSize(1);
         return cluster;
+    }
+
+    /** One producer sends before and after an outage. */
+    static void sendAround(String servers, Runnable outage) throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "metadata.recovery.strategy", "none"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.send(new ProducerRecord<>("orders", "a coat")).get();
+            outage.run();
+            producer.send(new ProducerRecord<>("orders", "a hat")).get();
+        }
     }
 }
