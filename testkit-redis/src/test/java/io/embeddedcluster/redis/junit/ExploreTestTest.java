@@ -85,7 +85,7 @@ WRONG  key count has "2", and "1" without faults.
         assertThat(file.get("version").getAsInt()).isOne();
         assertThat(file.getAsJsonArray("cases").get(0).toString())
                 .startsWith(
-                        "{\"name\":\"lose-answer at the middle INCR of key count\",\"faults\":[{\"moment\":\"INCR of key count\",\"call\":1,\"fault\":\"lose-answer\"}],\"result\":\"FOUND\",\"failure\":\"[count] ");
+                        "{\"name\":\"lose-answer at the middle INCR of key count\",\"faults\":[{\"moment\":\"INCR of key count\",\"call\":1,\"fault\":\"lose-answer\"}],\"result\":\"FOUND\",\"failure\":\"WRONG  key count ");
     }
 
     @EmbeddedRedis(cluster = false)

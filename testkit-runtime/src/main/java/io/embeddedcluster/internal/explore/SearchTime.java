@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The time of one search. If its preparation is short, an exploration ends within twice the time for its cases.
+ * The time of one search. If its preparation is short, an exploration ends within twice the time for its cases, or within two minutes.
  *
  * <p>Threading: the thread of the exploration.
  */
@@ -18,7 +18,10 @@ final class SearchTime {
     /** A run of this length is shown in real time also when the time is over. */
     private static final Duration ALWAYS_SHOWN = Duration.ofSeconds(10);
 
-    private final Duration forCases;
+    /** A find needs its runs also in a shorter search. */
+    private static final Duration LEAST_SCALE = Duration.ofMinutes(1);
+
+    private final Duration scale;
     private final Supplier<Duration> clock;
     private Duration limit;
     private Duration latestLimit;
@@ -29,15 +32,15 @@ final class SearchTime {
      * @param clock the time since the exploration has begun
      */
     SearchTime(Duration forCases, Duration preparation, Supplier<Duration> clock) {
-        this.forCases = forCases;
+        this.scale = Collections.max(List.of(forCases, LEAST_SCALE));
         this.clock = clock;
         this.limit = forCases.plus(preparation);
         this.latestLimit = Collections.max(
-                List.of(limit.plus(quarter()), forCases.multipliedBy(2).minus(quarter())));
+                List.of(limit.plus(quarter()), scale.multipliedBy(2).minus(quarter())));
     }
 
     private Duration quarter() {
-        return forCases.dividedBy(4);
+        return scale.dividedBy(4);
     }
 
     Duration elapsed() {
@@ -51,7 +54,7 @@ final class SearchTime {
 
     /** {@return whether a case that has begun at this time has had its share, which is half of the time} */
     boolean isOverFor(Duration begin) {
-        return elapsed().minus(begin).compareTo(forCases.dividedBy(2)) >= 0;
+        return elapsed().minus(begin).compareTo(scale.dividedBy(2)) >= 0;
     }
 
     /** {@return whether a run of this length fits in real time} */

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A response of the Docker API. */
 final class Answer implements DockerHttpClient.Response {
@@ -72,10 +73,10 @@ final class Answer implements DockerHttpClient.Response {
         return new Answer(404, "testkit-drop-in has no such object".getBytes(StandardCharsets.UTF_8));
     }
 
-    /** {@return the output of a process, as one frame for each stream} */
+    /** {@return the output of a process, with one frame for each line of a log} Testcontainers 1.17 counts the frames that match a wait. */
     static Answer output(Output output) {
         ByteArrayOutputStream frames = new ByteArrayOutputStream();
-        addFrame(frames, STANDARD_OUTPUT, output.out());
+        Stream.of(output.out().split("(?<=\n)")).forEach(line -> addFrame(frames, STANDARD_OUTPUT, line));
         addFrame(frames, STANDARD_ERROR, output.err());
         return new Answer(200, frames.toByteArray());
     }
