@@ -202,6 +202,12 @@ final class WorkerMain {
         Optional<Throwable> defect = otherFailure.flatMap(WorkerMain::defectIn);
         if (find.isPresent()) {
             outcome = outcome.withReport(portable(find.get()));
+        } else if (defect.isEmpty()
+                && otherFailure.isPresent()
+                && outcome.runReport().isPresent()
+                && !outcome.hasPassed()) {
+            // The fault that has failed the test can also fail a framework's cleanup, such as a rollback.
+            outcome = outcome.withFailedCleanup();
         } else if (defect.isPresent()
                 || (otherFailure.isPresent() && !outcome.hasStartFailed())
                 || !outcome.hasBegun()) {

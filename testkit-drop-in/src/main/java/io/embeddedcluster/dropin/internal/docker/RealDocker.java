@@ -58,6 +58,8 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
             return (Boolean) method.invoke(strategy);
         } catch (InvocationTargetException hasNoSocket) {
             return false;
+        } catch (NoSuchMethodException isOld) {
+            return true; // Testcontainers 1.15 tests a strategy only in its own search
         } catch (ReflectiveOperationException e) {
             throw Settings.misfit("Testcontainers", e);
         }

@@ -16,7 +16,10 @@ public enum FindKind {
         if (run.ending() == RunRecord.Ending.CRASHED) {
             return CRASHED;
         }
-        if (run.has(Harm.STUCK)) {
+        // A test that fails at a duplicate does not confirm the messages that it has read.
+        boolean isOnlyDoubled =
+                run.has(Harm.DOUBLED) && !run.hasWorkLeft() && run.ending() != RunRecord.Ending.WAIT_RAN_OUT;
+        if (run.has(Harm.STUCK) && !isOnlyDoubled) {
             return STUCK;
         }
         if (run.has(Harm.LOST) || run.hasWorkLeft()) {

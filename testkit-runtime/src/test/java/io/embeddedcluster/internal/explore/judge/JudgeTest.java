@@ -74,4 +74,15 @@ class JudgeTest {
                         false))
                 .isEqualTo(result);
     }
+
+    @ParameterizedTest
+    @CsvSource({"FAILED_AT_REST, false, DOUBLED", "FAILED_AT_REST, true, STUCK", "WAIT_RAN_OUT, false, STUCK"})
+    void unconfirmedDuplicateIsStuckOnlyIfWorkIsMissing(RunRecord.Ending ending, boolean hasWorkLeft, FindKind kind) {
+        List<Difference> both =
+                List.of(new Difference(Difference.Harm.DOUBLED, ""), new Difference(Difference.Harm.STUCK, ""));
+
+        assertThat(FindKind.of(new RunRecord(
+                        RunRecord.Faults.WERE_UNDONE, ending, "", false, false, hasWorkLeft, List.of(), both)))
+                .isEqualTo(kind);
+    }
 }
