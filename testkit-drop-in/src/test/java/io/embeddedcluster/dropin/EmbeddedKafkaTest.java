@@ -177,7 +177,7 @@ class EmbeddedKafkaTest {
                                 .featureMetadata()
                                 .get()
                                 .finalizedFeatures()
-                                .containsKey("group.version"))
+                                .containsKey("transaction.version"))
                         .isEqualTo(!isKafka3);
             }
         }

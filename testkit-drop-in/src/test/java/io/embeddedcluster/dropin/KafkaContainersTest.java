@@ -32,7 +32,7 @@ class KafkaContainersTest {
             assertThat(cluster.topic("orders").partitions()).hasSize(4);
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.getBootstrapServers()))) {
                 assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
-                        .doesNotContainKey("group.version");
+                        .doesNotContainKey("transaction.version");
             }
         }
     }

@@ -33,7 +33,7 @@ public record ContainerFields(ExtensionContext context) {
             read(field)
                     .filter(container -> Settings.ignores(WAITS)
                             || ImageName.parse(container.getDockerImageName()).isAmong(Settings.ignored()))
-                    .ifPresent(container -> container.setWaitStrategy(new WaitAllStrategy()));
+                    .ifPresent(container -> container.waitingFor(new WaitAllStrategy()));
         }
     }
 
