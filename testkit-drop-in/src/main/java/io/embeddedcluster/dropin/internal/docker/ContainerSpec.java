@@ -65,9 +65,14 @@ record ContainerSpec(JsonObject json) {
     /** {@return the port of this machine for each published port of the container; 0 for any free port} */
     Map<Integer, Integer> ports() {
         Map<Integer, Integer> ports = new TreeMap<>();
+        if (at("HostConfig", "PublishAllPorts")
+                .filter(JsonElement::getAsBoolean)
+                .isPresent()) {
+            members("ExposedPorts").keySet().forEach(port -> ports.put(numberOf(port), 0));
+        }
         members("HostConfig", "PortBindings")
                 .forEach((port, bindings) -> ports.put(
-                        Integer.valueOf(port.replaceFirst("/.*", "")),
+                        numberOf(port),
                         Pattern.compile("\"HostPort\":\"(\\d+)\"")
                                 .matcher(bindings.toString())
                                 .results()
@@ -75,6 +80,10 @@ record ContainerSpec(JsonObject json) {
                                 .max(Integer::compare)
                                 .orElse(0)));
         return ports;
+    }
+
+    private static int numberOf(String port) {
+        return Integer.parseInt(port.replaceFirst("/.*", ""));
     }
 
     String network() {
