@@ -1,9 +1,5 @@
 package io.embeddedcluster.dropin;
 
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -38,7 +36,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -115,6 +116,7 @@ class KeptContextTest {
                 Arguments.of(BreakerTestCase.class, "the field Shipper.failureCount can carry state"),
                 Arguments.of(
                         CacheTestCase.class, "the application does less work in a used context (SELECT from shipments"),
+                Arguments.of(UnlinkedTestCase.class, "a database has no link"),
                 Arguments.of(DirtyTestCase.class, "the test closes its context"));
     }
 
@@ -142,6 +144,7 @@ class KeptContextTest {
         }
 
         @Bean
+        @Primary
         static HikariDataSource pool(@Value("${url:jdbc:h2:mem:kept;MODE=PostgreSQL}") String url) {
             return ExploredDatabaseTest.Shipper.pool(url);
         }
@@ -240,6 +243,17 @@ class KeptContextTest {
 
     @TestPropertySource(properties = "kind=cache")
     static class CacheTestCase extends InMemoryTestCase {}
+
+    @Import(Archive.class)
+    static class UnlinkedTestCase extends InMemoryTestCase {}
+
+    static class Archive {
+        /** A database without a name gets no link. */
+        @Bean
+        static DriverManagerDataSource archive() {
+            return new DriverManagerDataSource("jdbc:h2:mem:");
+        }
+    }
 
     @DirtiesContext
     static class DirtyTestCase extends InMemoryTestCase {}

@@ -65,6 +65,8 @@ final class BeanState {
                     "com.google.common.cache.Cache",
                     "io.github.resilience4j.core.Registry",
                     "io.github.resilience4j.circuitbreaker.CircuitBreaker",
+                    "com.github.tomakehurst.wiremock.WireMockServer",
+                    "com.icegreen.greenmail.util.GreenMail",
                     "reactor.core.publisher.Sinks$Many")
             .<Class<?>>flatMap(name -> ClusterBeans.firstType(name).stream())
             .toList();

@@ -126,7 +126,7 @@ public final class BrokerNode {
     private final RequestMemory requestMemory = new RequestMemory();
     private final IdleConnections idleConnections;
     private final LinkedHashSet<KafkaConnection> connections = new LinkedHashSet<>();
-    private Phase phase = Phase.REGISTERING;
+    private BrokerPhase phase = BrokerPhase.REGISTERING;
 
     /** Makes a broker without observers, which is not started yet. */
     public BrokerNode(Host host, BrokerSpec spec) {
@@ -313,11 +313,11 @@ public final class BrokerNode {
      * @param done runs once, after all this
      */
     public void shutdown(Runnable done) {
-        if (phase == Phase.HANDING_OVER || phase == Phase.STOPPED) {
+        if (phase == BrokerPhase.HANDING_OVER || phase == BrokerPhase.STOPPED) {
             throw new IllegalStateException("broker " + spec.nodeId() + " is shutting down already");
         }
-        boolean hasServed = phase == Phase.SERVING;
-        phase = hasServed ? Phase.HANDING_OVER : Phase.STOPPED;
+        boolean hasServed = phase == BrokerPhase.SERVING;
+        phase = hasServed ? BrokerPhase.HANDING_OVER : BrokerPhase.STOPPED;
         host.journal().record("broker-stopping", "node=" + spec.nodeId());
         Runnable retire = () -> controller.retire(() -> stop(done));
         if (hasServed && spec.config().isControlledShutdownEnabled()) {
@@ -328,7 +328,7 @@ public final class BrokerNode {
     }
 
     private void stop(Runnable done) {
-        phase = Phase.STOPPED;
+        phase = BrokerPhase.STOPPED;
         List.copyOf(connections).forEach(KafkaConnection::close);
         replicas.stop(() -> tree.close(() -> {
             host.journal().record("broker-stopped", "node=" + spec.nodeId());
@@ -346,7 +346,7 @@ public final class BrokerNode {
     }
 
     private void securityRead() {
-        if (phase == Phase.REGISTERING) {
+        if (phase == BrokerPhase.REGISTERING) {
             imageChanged(watcher.image());
         }
     }
@@ -358,15 +358,15 @@ public final class BrokerNode {
                 && quotas.isLoaded()
                 && image.isAlive(spec.nodeId())
                 && !image.clusterId().isEmpty();
-        if (phase == Phase.REGISTERING && isReady) {
-            phase = Phase.SERVING;
+        if (phase == BrokerPhase.REGISTERING && isReady) {
+            phase = BrokerPhase.SERVING;
             host.network().listen(this::accept);
             host.journal()
                     .record(
                             "broker-serving",
                             "node=" + spec.nodeId() + " port=" + host.network().port());
         }
-        if (phase == Phase.SERVING || phase == Phase.HANDING_OVER) {
+        if (phase == BrokerPhase.SERVING || phase == BrokerPhase.HANDING_OVER) {
             replicas.apply(image);
         }
     }
@@ -416,7 +416,7 @@ public final class BrokerNode {
 
     /** {@return whether this broker serves clients} */
     public boolean isServing() {
-        return phase == Phase.SERVING;
+        return phase == BrokerPhase.SERVING;
     }
 
     /** {@return whether this broker believes that it is the controller} */
@@ -487,17 +487,5 @@ public final class BrokerNode {
      */
     public List<ByteBuffer> batches(TopicPartition topicPartition, long from, long end) {
         return replicas.batches(topicPartition, from, end);
-    }
-
-    /** The state of the broker. The class comment has a diagram of the transitions. */
-    private enum Phase {
-        /** The broker does not accept clients yet. */
-        REGISTERING,
-        /** The broker serves clients. */
-        SERVING,
-        /** The controller moves the leaderships to other brokers. This broker still follows its decisions. */
-        HANDING_OVER,
-        /** The broker has stopped. */
-        STOPPED
     }
 }

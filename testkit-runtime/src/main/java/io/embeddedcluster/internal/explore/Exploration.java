@@ -93,8 +93,10 @@ public record Exploration(
                 (pair, second) -> (skipsTime || !second.needsSkippedTime())
                         && (second.isOnErrorPath() || !spec.endsWithPlan())
                         && isWanted(pair));
-        // A kept application would work on a foreign store between two runs.
-        workers.filter(any -> skipsTime && warning.isEmpty()).ifPresent(Workers::keepContexts);
+        // No restore reaches such a store, even if each new context gets its own.
+        boolean hasOtherStore =
+                warning.isPresent() || !calibrated.second().stores().all().isEmpty();
+        workers.filter(any -> skipsTime && !hasOtherStore).ifPresent(Workers::keepContexts);
         Album album = new Album(calibrated.second().page());
         Supplier<Duration> clock = () -> Duration.ofNanos(System.nanoTime() - beginNanos);
         // The start of the workers, and the ways that have failed, must not use up the time of the cases.

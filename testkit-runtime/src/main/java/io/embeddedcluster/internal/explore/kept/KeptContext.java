@@ -116,6 +116,9 @@ public final class KeptContext implements AutoCloseable {
                 || members.stream().anyMatch(member -> member.engine().isClosed())) {
             return Optional.of("a server, a link or an instance ends with the test");
         }
+        if (hasUnseenDatabase()) {
+            return Optional.of("a database has no link, so the testkit cannot see its rows");
+        }
         if (!members.stream().allMatch(member -> member.engine().deleteOldMessages())) {
             return Optional.of("a server keeps the messages of earlier runs");
         }
@@ -126,6 +129,12 @@ public final class KeptContext implements AutoCloseable {
         }
         restores = Optional.empty();
         return RunData.takeUnrestored().stream().findFirst().map(name -> "the test changes " + name);
+    }
+
+    private boolean hasUnseenDatabase() {
+        List<String> urls = application.orElseThrow().databaseUrls();
+        boolean hasLink = members.stream().anyMatch(member -> member.adapter().hasBlockingCalls());
+        return urls.stream().anyMatch(url -> !hasLink || url.matches("(?s)jdbc:(h2|hsqldb|derby|sqlite):.*"));
     }
 
     @Override

@@ -233,8 +233,9 @@ public final class QuietRun extends Run {
         Duration lateWork =
                 background == null || lastWait.isEmpty() ? Duration.ZERO : counter.countLateWork(background);
         MomentCounts counts = counter.counts();
-        List<String> untriedLinks = world.links().stream()
-                .map(ClusterParts::of)
+        List<String> untriedLinks = world.members().stream()
+                .filter(member -> world.links().contains(member.cluster())
+                        || member.adapter().unreadReason().isPresent())
                 .filter(link -> !(link.engine() instanceof ApplicationEngine))
                 .flatMap(link -> untried(link, log).stream())
                 .toList();
