@@ -63,7 +63,7 @@ class RetriedBuildTest {
         for (int count = 0; count < 2; count++) {
             attempt = retry(attempt);
 
-            assertThat(failures(attempt).get(0)).hasMessageContaining("SwitchedTestCase" + KEPT + "[count]");
+            assertThat(failures(attempt).get(0)).hasMessageContaining("SwitchedTestCase" + KEPT + "WRONG  key count");
             assertThatEngineHasFailed(attempt);
             assertThat(summaries(attempt)).isEmpty();
             attempt.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(0));

@@ -264,7 +264,7 @@ class ExploreCommandTest {
     @Test
     void failedCheckOfEffectsIsTheFailureOfTheCommand() throws Exception {
         assertThat(explore("INCR count", "reports", "--except", "close").output())
-                .contains("\n\"coat\" was shipped twice");
+                .contains("\n  Test   \"coat\" was shipped twice");
     }
 
     /** A test that keeps a connection to a server of its developer, and has a database in a file. */
