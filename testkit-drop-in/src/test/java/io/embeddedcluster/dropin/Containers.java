@@ -10,7 +10,7 @@ import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import redis.clients.jedis.Jedis;
 
-/** What the tests of several images share. */
+/** The shared code of the tests of several images. */
 final class Containers {
     private Containers() {}
 

@@ -72,7 +72,7 @@ final class DeclaredClusters {
         return place;
     }
 
-    /** {@return the exception for a declaration that is not on the class, where the annotation is expected} */
+    /** {@return the exception for a declaration that is not on the class} */
     static ExtensionConfigurationException refusal(String other, Class<? extends Annotation> annotation) {
         return new ExtensionConfigurationException(
                 other + ": Spring uses one application context, and so one cluster, for all tests of a class"

@@ -87,7 +87,7 @@ final class Agenda {
 
     Case take() {
         Case next = choose();
-        begun.add(kindOf(next));
+        begun.add(next.withoutCall());
         return next;
     }
 
@@ -117,11 +117,7 @@ final class Agenda {
 
     /** Each moment meets each fault once, before a further call or a pair. */
     private boolean goesDeeper(Case waiting) {
-        return waiting.aims().size() > 1 || begun.contains(kindOf(waiting));
-    }
-
-    private static String kindOf(Case any) {
-        return any.faults() + " " + any.moment();
+        return waiting.aims().size() > 1 || begun.contains(waiting.withoutCall());
     }
 
     private boolean canWait(Case waiting) {
@@ -169,7 +165,7 @@ final class Agenda {
         boolean isNew = learned.size() < MOST_LEARNED
                 && learned.add(
                         pair.moment().equals(second.aim().moment())
-                                ? pair.faults() + " " + pair.moment()
+                                ? pair.withoutCall()
                                 : second.aim().fault() + " " + second.aim().moment());
         if ((isNew || earlier.wasSuspicious(pair)) && names.add(pair.name())) {
             beyondPlan.add(pair);

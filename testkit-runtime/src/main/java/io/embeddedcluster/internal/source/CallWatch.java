@@ -62,10 +62,9 @@ public final class CallWatch implements AutoCloseable {
 
     /** {@return as {@link CallLines#sentence}} The application reports an effect on its own thread. */
     public Optional<String> lineOf(EdgeRequest request) {
-        return code.lineOfApplication(stack())
-                .filter(any -> request.api().equals(FaultType.EFFECT))
-                .map(CallLines::hasMade)
-                .or(() -> lines.sentence(request));
+        Optional<String> ofEffect =
+                request.api().equals(FaultType.EFFECT) ? code.lineOfApplication(stack()) : Optional.empty();
+        return ofEffect.map(CallLines::hasMade).or(() -> lines.sentence(request));
     }
 
     /** {@return the notes so far} */

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What brokers and quorum nodes keep for their clients, and their faults. */
+/** The faults of brokers and quorum nodes, and the memberships and sessions of their clients. */
 final class KafkaAdapter extends KafkaClientsAdapter {
 
     static final String TRANSACTION = "transactional id";

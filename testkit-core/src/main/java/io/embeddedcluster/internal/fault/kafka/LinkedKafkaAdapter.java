@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** What a link to a real broker knows about the clients. */
+/** The clients of a real broker, as its link sees them. */
 public final class LinkedKafkaAdapter extends KafkaClientsAdapter {
     private final LinkedBroker broker;
     private final Supplier<List<ClusterNode>> link;

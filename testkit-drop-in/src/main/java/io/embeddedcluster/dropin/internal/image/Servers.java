@@ -62,7 +62,7 @@ public interface Servers extends AutoCloseable {
         return false;
     }
 
-    /** {@return whether the servers tell clients their own ports, which a test then looks up among the published ports} */
+    /** {@return whether the servers advertise their own ports, which a test then looks up among the published ports} */
     default boolean namesOwnPorts() {
         return false;
     }

@@ -82,7 +82,7 @@ record BrokerSpec(EmbeddedKafka annotation, UnaryOperator<String> placeholders) 
                 .filter(port -> port != 0);
     }
 
-    /** {@return whether Spring's own broker would use ZooKeeper} Spring Kafka 3.0 has only such brokers, and Spring Kafka 4 has none. */
+    /** {@return whether Spring's own broker would use ZooKeeper} Spring Kafka 3.0 has only such brokers, and Spring Kafka 4 has only brokers with KRaft. */
     boolean usesZooKeeper() {
         return AnnotationUtils.getValue(annotation, "zookeeperPort") != null
                 && !Objects.equals(AnnotationUtils.getValue(annotation, "kraft"), true);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the nodes of RabbitMQ know about their clients, and their faults. */
+/** The faults of the nodes of RabbitMQ, and the state of their clients. */
 final class RabbitAdapter extends RabbitClientsAdapter {
 
     private final Operator operator;

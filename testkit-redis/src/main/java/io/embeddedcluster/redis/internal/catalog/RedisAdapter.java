@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the servers of Redis know about their clients, and their faults. */
+/** The faults of the servers of Redis, and the state of their clients. */
 final class RedisAdapter extends RedisClientsAdapter {
 
     private static final Set<String> SUBSCRIBING = Vocabulary.words("subscribe psubscribe ssubscribe");

@@ -101,12 +101,7 @@ final class CauseLine {
                                         .map(Difference::toString)),
                         deaths.stream().limit(1),
                         only(reason.isEmpty(), findings()),
-                        only(
-                                harm.filter(each -> each.harm() == Difference.Harm.DOUBLED)
-                                                .isPresent()
-                                        && failed.findings().isEmpty()
-                                        && !failed.times().mayHaveRepeatedWrite(),
-                                Stream.of(failed).flatMap(CauseLine::repeatedStep)),
+                        repeatedStep(),
                         firstRefusal().stream(),
                         silentStart().stream(),
                         only(failed.hasWaited() || failed.differences().isEmpty(), newFacts()),
@@ -115,7 +110,12 @@ final class CauseLine {
     }
 
     /** The history has no finding for a consumer that got its partitions before the test method. */
-    private static Stream<String> repeatedStep(FailedTest failed) {
+    private Stream<String> repeatedStep() {
+        boolean isDoubled =
+                harm.filter(each -> each.harm() == Difference.Harm.DOUBLED).isPresent();
+        if (!isDoubled || !failed.findings().isEmpty() || failed.times().mayHaveRepeatedWrite()) {
+            return Stream.empty();
+        }
         return StateReader.stories(failed.trial().world())
                 .flatMap(story -> story.steps().stream()
                         .filter(step -> story.steps().stream()

@@ -26,22 +26,30 @@ enum Cure {
     }
 
     static Optional<Cure> of(FindKind kind, FailedTest failed) {
+        return switch (kind) {
+            case LOST -> ofLoss(failed);
+            case STUCK -> Optional.of(SURVIVE);
+            case CRASHED -> Optional.empty();
+            case DOUBLED, WRONG -> ofSurplus(kind, failed);
+        };
+    }
+
+    private static Optional<Cure> ofLoss(FailedTest failed) {
+        if (failed.traces().hasLoss()) {
+            return Optional.of(AWAIT_REPLICAS);
+        }
         List<Hit> hits = failed.times().hits().toList();
-        if (kind == FindKind.LOST) {
-            return failed.traces().hasLoss()
-                    ? Optional.of(AWAIT_REPLICAS)
-                    : hits.stream()
-                                    .anyMatch(hit -> hit.strikesApplication()
-                                            || hit.occurrence().role().isReceipt())
-                            ? Optional.of(CONFIRM_LAST)
-                            : Optional.of(RETRY)
-                                    .filter(any -> hits.stream()
-                                            .anyMatch(
-                                                    hit -> hit.failsCall() || hit.precedesWrite() || hit.lastsLong()));
+        if (hits.stream()
+                .anyMatch(hit ->
+                        hit.strikesApplication() || hit.occurrence().role().isReceipt())) {
+            return Optional.of(CONFIRM_LAST);
         }
-        if (kind == FindKind.STUCK || kind == FindKind.CRASHED) {
-            return Optional.of(SURVIVE).filter(any -> kind == FindKind.STUCK);
-        }
+        boolean hasFailedCall =
+                hits.stream().anyMatch(hit -> hit.failsCall() || hit.precedesWrite() || hit.lastsLong());
+        return hasFailedCall ? Optional.of(RETRY) : Optional.empty();
+    }
+
+    private static Optional<Cure> ofSurplus(FindKind kind, FailedTest failed) {
         if (failed.times().zombieEffect().isPresent()) {
             return Optional.of(FENCE);
         }

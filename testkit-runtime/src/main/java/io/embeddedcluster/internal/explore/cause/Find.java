@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
- * @param line a sentence with the line of the application; can be empty
  *
+ * @param line a sentence with the line of the application; can be empty
  * @param deaths of the threads of instances
  * @param code that injects the faults in a plain test
  * @param wasHeld whether the testkit has held the test

@@ -64,6 +64,11 @@ public record Case(String position, List<ArmedFault.Aim> aims, boolean isInSetUp
         return aims.stream().map(ArmedFault.Aim::fault).collect(Collectors.joining(" then "));
     }
 
+    /** {@return a text that is equal for the same faults at each call of one moment} */
+    public String withoutCall() {
+        return faults() + " " + moment();
+    }
+
     /** {@return the case in which the client gets the same errors, but the server has not served the requests; empty unless all faults lose an answer} */
     public Optional<Case> withLostRequests() {
         return Optional.of(new Case(

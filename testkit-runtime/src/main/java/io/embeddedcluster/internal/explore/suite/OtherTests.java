@@ -32,14 +32,10 @@ public final class OtherTests {
 
     OtherTests() {}
 
-    private static String key(Case planned) {
-        return planned.faults() + " " + planned.moment();
-    }
-
     /** Takes note of a case whose exploration has ended. */
     public void add(Case planned, Result result) {
         if (result.isJudged()) {
-            judged.merge(key(planned), result.showsBug(), Boolean::logicalOr);
+            judged.merge(planned.withoutCall(), result.showsBug(), Boolean::logicalOr);
         }
     }
 
@@ -51,12 +47,12 @@ public final class OtherTests {
 
     /** {@return whether a test has been judged with this fault at this moment} */
     public boolean haveJudged(Case planned) {
-        return judged.containsKey(key(planned));
+        return judged.containsKey(planned.withoutCall());
     }
 
     /** {@return whether this fault at this moment has shown a bug} */
     public boolean haveFailed(Case planned) {
-        return judged.getOrDefault(key(planned), false);
+        return judged.getOrDefault(planned.withoutCall(), false);
     }
 
     /** {@return another test that has shown this bug first} */

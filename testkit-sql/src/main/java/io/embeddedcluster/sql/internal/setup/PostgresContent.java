@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /**
  * The content of one PostgreSQL database, for a restore in place. The server writes the rows into files of its own folder. A restore removes the newer
  * objects, and reads the files of the tables that have changed. It cannot bring a dropped or altered object back.
- * @param key names the files; a later content with the same key replaces them
  *
+ * @param key names the files; a later content with the same key replaces them
  * @param removals the statements that would remove the objects
  * @param definitions of all objects, by their names
  * @param scripts for each table, counter and materialized view, the statements that bring its content back. They differ if the content differs
