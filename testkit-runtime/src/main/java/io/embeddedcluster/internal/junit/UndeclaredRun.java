@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.SetUp;
@@ -189,6 +190,10 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     @Override
     public synchronized void hasStarted(Member member) {
         started.add(member);
+        if (!member.isLink()) {
+            // A consumer can get its partitions before the test method.
+            ClusterParts.of(member.cluster()).history().ifPresent(History::start);
+        }
         if (test != null && world.isPresent()) {
             join(member);
         } else if (Thread.currentThread().equals(test)) {

@@ -4,7 +4,6 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.explore.trial.FailedTest;
 import io.embeddedcluster.internal.explore.trial.FailureTimes;
-import io.embeddedcluster.internal.explore.trial.StateReader;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.Step;
@@ -101,29 +100,11 @@ final class CauseLine {
                                         .map(Difference::toString)),
                         deaths.stream().limit(1),
                         only(reason.isEmpty(), findings()),
-                        repeatedStep(),
                         firstRefusal().stream(),
                         silentStart().stream(),
                         only(failed.hasWaited() || failed.differences().isEmpty(), newFacts()),
                         only(reason.isEmpty() && failed.hasWaited(), endOfWrites.stream()))
                 .flatMap(some -> some);
-    }
-
-    /** The history has no finding for a consumer that got its partitions before the test method. */
-    private Stream<String> repeatedStep() {
-        boolean isDoubled =
-                harm.filter(each -> each.harm() == Difference.Harm.DOUBLED).isPresent();
-        if (!isDoubled || !failed.findings().isEmpty() || failed.times().mayHaveRepeatedWrite()) {
-            return Stream.empty();
-        }
-        return StateReader.stories(failed.trial().world())
-                .flatMap(story -> story.steps().stream()
-                        .filter(step -> story.steps().stream()
-                                .anyMatch(other -> other.micros() < step.micros()
-                                        && other.action().equals(step.action())
-                                        && other.detail().equals(step.detail())))
-                        .map(step -> "the message " + story.id() + " had the step \"" + step.action() + "\" again"))
-                .limit(1);
     }
 
     /** {@return what the servers know only in this run} */

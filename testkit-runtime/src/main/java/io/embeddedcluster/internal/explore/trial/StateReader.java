@@ -32,7 +32,7 @@ public final class StateReader {
 
     private StateReader(JoinedWorld world) {
         this.world = world;
-        messages = stories(world)
+        messages = unlessTooLong(world.timeline()::stories)
                 .filter(story -> story.isStored() && !story.contents().isEmpty())
                 .collect(Collectors.groupingBy(
                         MessageStory::place,
@@ -52,11 +52,6 @@ public final class StateReader {
         world.members().forEach(member -> reader.addMember(member, steps));
         steps.stream().filter(StepLog.Kind::isEffect).forEach(reader::addEffects);
         return new State(reader.places, reader.hasStores);
-    }
-
-    /** {@return the ways of the messages; empty if the history is too long} */
-    public static Stream<MessageStory> stories(JoinedWorld world) {
-        return unlessTooLong(world.timeline()::stories);
     }
 
     private static <T> Stream<T> unlessTooLong(Supplier<List<T>> history) {
