@@ -87,12 +87,18 @@ class ExploreSwitchTest {
     }
 
     @Test
-    void messageHasEachFindWithItsOwnJournalAndPage() throws IOException {
-        Throwable failure = failures(run(TwoBugsTestCase.class, ON)).get(0);
-        List<String> faults = after("  Fault  ", failure);
-        List<String> journals = after("File with the whole journal: ", failure.getSuppressed());
+    void eachFindIsAFailureWithItsOwnJournalAndPage() throws IOException {
+        Throwable[] finds = failures(run(TwoBugsTestCase.class, ON)).toArray(Throwable[]::new);
 
-        assertThat(after("  Page   ", failure)).hasSize(2).doesNotHaveDuplicates();
+        assertThat(finds).hasSize(2);
+        List<String> faults = after("  Fault  ", finds);
+        List<String> journals = after(
+                "File with the whole journal: ",
+                Stream.of(finds)
+                        .flatMap(find -> Stream.of(find.getSuppressed()))
+                        .toArray(Throwable[]::new));
+
+        assertThat(after("  Page   ", finds)).hasSize(2).doesNotHaveDuplicates();
         assertThat(journals).hasSize(2).doesNotHaveDuplicates();
         for (int index = 0; index < 2; index++) {
             assertThat(Files.readString(Path.of(journals.get(index))))

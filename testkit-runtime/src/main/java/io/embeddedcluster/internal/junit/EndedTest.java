@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.junit.platform.BuildTool;
+import io.embeddedcluster.internal.junit.platform.SeveralFailures;
 import io.embeddedcluster.internal.source.QuarkusTests;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,7 +126,7 @@ final class EndedTest {
     /**
      * Explores some tests, and publishes their summaries.
      *
-     * @return one failure with all finds
+     * @return the failure that the caller must throw
      */
     static Optional<AssertionError> exploreAll(List<EndedTest> tests, ExtensionContext reporter) {
         List<AssertionError> failures = new ArrayList<>();
@@ -135,21 +136,7 @@ final class EndedTest {
             test.resultAsFirstOf(tests.size() - index, failures)
                     .ifPresent(explored -> test.publish(explored, reporter, failures));
         }
-        return failures.size() > 1
-                ? Optional.of(together(failures))
-                : failures.stream().findFirst();
-    }
-
-    /** JUnit allows a class only one failure, and build tools show only its message. */
-    private static AssertionError together(List<AssertionError> failures) {
-        AssertionError all =
-                new AssertionError(failures.stream().map(Throwable::getMessage).collect(Collectors.joining("\n")));
-        all.setStackTrace(failures.get(0).getStackTrace());
-        failures.stream()
-                .flatMap(failure ->
-                        Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed())))
-                .forEach(all::addSuppressed);
-        return all;
+        return SeveralFailures.report(failures, reporter);
     }
 
     /** {@return empty if the test uses no cluster after all} */

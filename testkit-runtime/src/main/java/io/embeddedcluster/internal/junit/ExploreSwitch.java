@@ -167,7 +167,7 @@ final class ExploreSwitch {
     /**
      * Explores the tests, if this class is the outermost class. Some tests follow after the last test instead.
      *
-     * @throws AssertionError with all finds
+     * @throws AssertionError with the first find
      */
     synchronized void exploreAfter(ExtensionContext ended) {
         if (!ended.getUniqueId().equals(outermost.getUniqueId())) {
