@@ -28,6 +28,7 @@ import org.testcontainers.kafka.KafkaContainer;
 @Timeout(1_800)
 @EnabledIfSystemProperty(named = "test.engine", matches = "true")
 public class ExploredEngineTest {
+    private static final String REAL_KAFKA = "embeddedcluster.dropIn.docker=apache/kafka";
     private static final String ALL_BUT_A_KILL = "lose-,close-,late-,outage,pause-,-after,then,of topic,shipments";
 
     /** Each run starts a real Kafka. */
@@ -58,13 +59,27 @@ public class ExploredEngineTest {
     }
 
     @Test
-    void killFindsTheBugOfTheTutorialOnARealKafka() {
-        Build build = exploreKills(ShippingTestCase.class);
+    void killFindsTheBugOfTheTutorialOnARealKafka() throws Throwable {
+        Containers.with(REAL_KAFKA, () -> {
+            Build build = exploreKills(ShippingTestCase.class);
+            assertThat(build.failures)
+                    .as(build.summary())
+                    .singleElement()
+                    .asString()
+                    .contains("[\"coat\", \"coat\", \"hat\"]", "kill-context-before");
+        });
+    }
+
+    @Test
+    void workersServeABrokerThatIsAloneInItsNetworkAndSkipTimeBesideARealDatabase() {
+        Build build = Build.withSwitch(ShippingTestCase.class, TutorialTest.ALL_BUT_THE_EXPULSION);
+
         assertThat(build.failures)
                 .as(build.summary())
                 .singleElement()
                 .asString()
-                .contains("[\"coat\", \"coat\", \"hat\"]", "kill-context-before");
+                .contains("expel-member", "ignore=network:apache/kafka", "brokers=3");
+        assertThat(build.summary()).doesNotContain("real time", "could not skip");
     }
 
     @Tutorial
@@ -98,9 +113,11 @@ public class ExploredEngineTest {
     }
 
     @Test
-    void correctedServiceSurvivesTheKill() {
-        Build build = exploreKills(CorrectedShop.class);
-        assertThat(build.failures).as(build.summary()).isEmpty();
-        assertThat(build.summary()).containsPattern("passed: .*kill-context-before");
+    void correctedServiceSurvivesTheKill() throws Throwable {
+        Containers.with(REAL_KAFKA, () -> {
+            Build build = exploreKills(CorrectedShop.class);
+            assertThat(build.failures).as(build.summary()).isEmpty();
+            assertThat(build.summary()).containsPattern("passed: .*kill-context-before");
+        });
     }
 }

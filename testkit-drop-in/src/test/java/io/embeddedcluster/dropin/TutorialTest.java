@@ -19,7 +19,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Tutorial
 @Timeout(600)
 class TutorialTest {
-    private static final String ALL_BUT_THE_EXPULSION =
+    static final String ALL_BUT_THE_EXPULSION =
             "lose-,close-,late-,outage,restart-,context,then,of topic,shipments,add-,IDLE,LOGIN";
 
     @Test

@@ -140,7 +140,7 @@ final class Search {
         return exploration
                 .workers()
                 .filter(workers ->
-                        way.place() != Way.Place.OWN_JVM && (RunData.hasLeftovers() || workers.haveTemporaryFiles()))
+                        way.place() != Way.Place.OWN_JVM && (RunData.hasLeftovers() || workers.differFromOwnJvm()))
                 .map(workers -> workers.runner(false))
                 .orElse(exploration.own());
     }

@@ -31,8 +31,8 @@ public interface Workers {
     /** {@return what the runs so far have changed in databases, and the workers could not undo} */
     List<String> unrestored();
 
-    /** {@return whether each run without faults has left files in its temporary folder} A library unpacks its own files only once. A run in the JVM of the test would meet the files of the ordinary test. */
-    boolean haveTemporaryFiles();
+    /** {@return whether a run in the JVM of the test would have other servers, or would meet the temporary files of the ordinary test} */
+    boolean differFromOwnJvm();
 
     /** Ends all workers, so that they keep no port and no file. The next run gets a new worker. */
     void discard();

@@ -13,15 +13,14 @@ import io.embeddedcluster.internal.explore.suite.Budget;
 import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.junit.spelling.TestsOnClassPath;
 import io.embeddedcluster.internal.overview.NewExplorations;
+import io.embeddedcluster.internal.worker.WorkerProperties;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -31,9 +30,6 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
 
     private static final Map<Optional<String>, Suite> OF_JVM = new ConcurrentHashMap<>();
     private static volatile boolean sharesSuiteInJvm;
-
-    /** These properties describe one JVM, and not its tests. */
-    private static final Set<String> NOT_COPIED = Set.of("sun.java.command", "jdk.boot.class.path.append");
 
     /** @throws IllegalArgumentException if a setting is wrong */
     static JunitExploration of(ExtensionContext test, ExploreTemplate.Attributes attributes, int parallelism) {
@@ -91,10 +87,7 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
 
     /** {@return the test as a nested run or a worker needs it} The parameters are as in {@link WorkerOrders.ExploredTest}. */
     WorkerOrders.ExploredTest describe(boolean keepsClass, UndeclaredRun.Mode undeclared) {
-        Map<String, String> properties = System.getProperties().stringPropertyNames().stream()
-                .filter(name -> !NOT_COPIED.contains(name))
-                .collect(Collectors.toMap(Function.identity(), name -> System.getProperty(name, "")));
-        return new WorkerOrders.ExploredTest(test.getUniqueId(), keepsClass, undeclared, properties);
+        return new WorkerOrders.ExploredTest(test.getUniqueId(), keepsClass, undeclared, WorkerProperties.all());
     }
 
     /** As {@link Exploration#run}. */

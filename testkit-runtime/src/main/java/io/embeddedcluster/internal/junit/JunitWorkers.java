@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.worker.WorkerCommand;
 import io.embeddedcluster.internal.worker.WorkerJvm;
 import io.embeddedcluster.internal.worker.WorkerLostException;
 import io.embeddedcluster.internal.worker.WorkerPool;
+import io.embeddedcluster.internal.worker.WorkerProperties;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,8 @@ final class JunitWorkers implements Workers {
     private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
     private boolean keepsContext;
     private List<Runnable> lentPorts = List.of();
+
+    /** Whether each run without faults has left files. A library unpacks its own files only once. */
     private volatile boolean haveTemporaryFiles = true;
 
     JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
@@ -85,11 +88,7 @@ final class JunitWorkers implements Workers {
 
     @Override
     public Runner runner(boolean skipsTime) {
-        List<Class<?>> needed = Stream.concat(
-                        Stream.of(context.getRequiredTestClass()),
-                        OF_JUNIT.stream().flatMap(name -> ReflectionSupport.tryToLoadClass(name).toOptional().stream()))
-                .toList();
-        WorkerCommand command = WorkerCommand.of(WorkerMain.class, needed, skipsTime);
+        WorkerCommand command = command(context, skipsTime);
         return new Runner() {
             @Override
             public CompletableFuture<Outcome> begin(Run run, long seed) {
@@ -106,6 +105,26 @@ final class JunitWorkers implements Workers {
                         .toList();
             }
         };
+    }
+
+    /** Starts the first worker of a later exploration, unless a worker is idle. */
+    static void startEarly(ExtensionContext context) {
+        try {
+            WorkerSettings settings = WorkerSettings.of(key -> JunitExploration.setting(context, key));
+            if (settings.hasWorkers()) {
+                WorkerPool.SHARED.giveBack(WorkerPool.SHARED.take(command(context, settings.skipsTime())));
+            }
+        } catch (WorkerLostException | IllegalArgumentException problem) {
+            // The exploration meets the same problem, and reports it.
+        }
+    }
+
+    private static WorkerCommand command(ExtensionContext context, boolean skipsTime) {
+        List<Class<?>> needed = Stream.concat(
+                        Stream.of(context.getRequiredTestClass()),
+                        OF_JUNIT.stream().flatMap(name -> ReflectionSupport.tryToLoadClass(name).toOptional().stream()))
+                .toList();
+        return WorkerCommand.of(WorkerMain.class, needed, skipsTime);
     }
 
     private CompletableFuture<Outcome> begin(WorkerCommand command, Execute order, CountDownLatch meeting) {
@@ -223,8 +242,8 @@ final class JunitWorkers implements Workers {
     }
 
     @Override
-    public boolean haveTemporaryFiles() {
-        return haveTemporaryFiles;
+    public boolean differFromOwnJvm() {
+        return haveTemporaryFiles || WorkerProperties.differ();
     }
 
     @Override

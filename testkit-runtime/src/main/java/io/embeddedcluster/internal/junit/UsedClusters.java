@@ -88,6 +88,9 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
     static void watch(Invocation<Void> test, ExtensionContext context) throws Throwable {
         Watch watch = new Watch();
         List<Member> ofSetUp = endSetUp(context);
+        if (!RunningClusters.all().isEmpty()) {
+            JunitWorkers.startEarly(context);
+        }
 
         try (watch) {
             test.proceed();

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Response;
 import com.google.gson.JsonElement;
+import io.embeddedcluster.dropin.internal.image.ImageName;
+import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.worker.WorkerProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Passes requests on to the real Docker, and shows the test our ports instead of some published ports. Threading: any thread. */
 final class RealContainers {
     private final RealDocker docker;
+    private final Neighbours neighbours = new Neighbours();
     private final Map<String, ShownPorts> ports = new ConcurrentHashMap<>();
 
     /** For each container that has moved to Docker, its id there. The test knows only the key. */
@@ -23,9 +27,19 @@ final class RealContainers {
     }
 
     Response create(Call call) {
-        return Answer.with(
-                docker.execute(call.request()),
-                body -> ports.put(idIn(body), new ShownPorts(docker, Optional.of(new ContainerSpec(call.json())))));
+        ContainerSpec spec = new ContainerSpec(call.json());
+        return Answer.with(docker.execute(call.request()), body -> {
+            ports.put(idIn(body), new ShownPorts(docker, Optional.of(spec)));
+            neighbours.add(idIn(body), spec);
+        });
+    }
+
+    /** Lets the workers serve a broker that has come here because of its network, unless another container needs it. */
+    void offerToWorkers(ImageName broker) {
+        if (Settings.linksBrokers().orElseGet(Settings::isSwitchOn)) {
+            neighbours.hasMoved(broker);
+            WorkerProperties.differBy(neighbours::settingOfWorkers);
+        }
     }
 
     private static String idIn(JsonElement body) {
@@ -59,7 +73,8 @@ final class RealContainers {
                 .build());
     }
 
-    Response passWithBody(Call call) {
+    Response changeNetwork(Call call) {
+        neighbours.networkChanges();
         byte[] body = withRealIds(call.json().toString()).getBytes(UTF_8);
         return pass(Request.builder()
                 .method(Request.Method.POST)
@@ -82,6 +97,9 @@ final class RealContainers {
                 && !Call.parameter(request, "signal").orElse("").matches(".*(STOP|CONT|HUP|USR.)")) {
             Optional.ofNullable(action.equals("DELETE ") ? ports.remove(realId) : ports.get(realId))
                     .ifPresent(ShownPorts::close);
+        }
+        if (action.equals("DELETE ")) {
+            neighbours.remove(realId);
         }
         Response response = pass(request);
         return action.equals("GET /json") ? Answer.with(response, this::showPorts) : response;

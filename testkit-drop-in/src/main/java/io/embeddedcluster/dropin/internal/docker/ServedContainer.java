@@ -187,6 +187,9 @@ final class ServedContainer implements Surroundings {
         if (placement.real().filter(RealDocker::isRelayed).isPresent()) {
             Served.needSetting(cluster, Settings.LINKS_ON);
         }
+        if (spec.hasNetwork() && !hasNetwork()) {
+            Served.needSetting(cluster, Settings.ignoring(List.of()));
+        }
         return Served.add(id(), cluster);
     }
 
@@ -316,7 +319,7 @@ final class ServedContainer implements Surroundings {
 
     @Override
     public boolean hasNetwork() {
-        return spec.hasNetwork();
+        return spec.hasNetwork() && !(hasDocker() && Settings.ignores(Settings.networkOf(image().repository())));
     }
 
     @Override

@@ -101,6 +101,7 @@ final class ServedContainers {
             }
             case "POST /start" -> {
                 if (real.isPresent() && container.hasNetwork()) {
+                    real.get().offerToWorkers(container.image());
                     return move(container, IN_NETWORK)
                             .orElseGet(() -> real.orElseThrow().execute(container.id(), action, call.request()));
                 }
@@ -147,7 +148,7 @@ final class ServedContainers {
                     container.orElseThrow().image(),
                     new IllegalArgumentException("a change of its networks (expected: a pause, or a fault)")));
         }
-        return container.flatMap(created -> move(created, IN_NETWORK)).orElseGet(() -> docker.passWithBody(call));
+        return container.flatMap(created -> move(created, IN_NETWORK)).orElseGet(() -> docker.changeNetwork(call));
     }
 
     /** {@return the failure of Docker; empty if Docker has the container now} */

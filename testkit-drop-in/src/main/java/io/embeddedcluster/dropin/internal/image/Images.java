@@ -17,7 +17,19 @@ public final class Images {
     private static final String REDIS = "(bitnami(legacy)?/)?redis";
     private static final String VALKEY = "(valkey|bitnami(legacy)?)/valkey";
 
+    private static final String RABBITMQ = "rabbitmq|heidiks/rabbitmq-delayed-message-exchange";
+
+    /** The servers of one system can connect to each other. */
+    private static final List<String> SYSTEMS =
+            List.of(KAFKA + "|" + KafkaServers.REDPANDA + "|" + ZOOKEEPER, REDIS + "|" + VALKEY, RABBITMQ, JMS);
+
     private Images() {}
+
+    /** {@return whether a container may connect to a broker} A database does not, and neither does a broker of another system. */
+    public static boolean mayUse(ImageName client, ImageName broker) {
+        return DatabaseImage.of(client).isEmpty()
+                && SYSTEMS.stream().filter(client::is).allMatch(broker::is);
+    }
 
     /** {@return the function that starts servers instead of an image; it throws an {@link IllegalArgumentException} if it refuses the recipe} */
     public static Optional<Function<Recipe, Servers>> find(ImageName image) {
@@ -30,7 +42,7 @@ public final class Images {
                 RedisServers::start,
                 "grokzen/redis-cluster",
                 RedisServers::startCluster,
-                "rabbitmq|heidiks/rabbitmq-delayed-message-exchange",
+                RABBITMQ,
                 RabbitServers::start,
                 JMS,
                 Images::startJms,

@@ -63,6 +63,11 @@ public final class Settings {
         return list(ConfigurationParameters.DROP_IN_IGNORE);
     }
 
+    /** {@return the name with which the user ignores the network of an image} */
+    public static String networkOf(String repository) {
+        return "network:" + repository;
+    }
+
     /** {@return whether the user accepts that a part has no effect} */
     public static boolean ignores(String name) {
         return ignored().contains(name);

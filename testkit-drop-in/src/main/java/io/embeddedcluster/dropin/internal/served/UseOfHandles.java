@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.stream.Stream;
 
-/** Finds out whether the project's own classes ask for the cluster of a container, which only a served container has. */
+/** Finds out whether the project's own classes can cause faults inside a server, which only a served container has. */
 public final class UseOfHandles {
     private static final int DEEPEST_PACKAGE = 16;
     private static final boolean IS_USED = Stream.of(
@@ -17,7 +17,7 @@ public final class UseOfHandles {
 
     private UseOfHandles() {}
 
-    /** {@return whether a class in a folder of the class path calls {@code DropIn.clusterOf}} */
+    /** {@return whether a class in a folder of the class path uses {@code DropIn}} */
     public static boolean exists() {
         return IS_USED;
     }
@@ -32,7 +32,6 @@ public final class UseOfHandles {
                     ? Files.readString(file.toPath(), StandardCharsets.ISO_8859_1)
                     : "";
             return code.contains("io/embeddedcluster/dropin/DropIn")
-                    && code.contains("clusterOf")
                     && !code.contains("io/embeddedcluster/dropin/internal/served/");
         } catch (IOException isUnreadable) {
             return false;

@@ -1,0 +1,65 @@
+package io.embeddedcluster.dropin.internal.docker;
+
+import io.embeddedcluster.dropin.internal.image.ImageName;
+import io.embeddedcluster.dropin.internal.image.Images;
+import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Learns from the ordinary tests which brokers no other container of their network needs. Threading: any thread. */
+final class Neighbours {
+    private final Map<String, ContainerSpec> inDocker = new HashMap<>();
+    private final Set<String> moved = new TreeSet<>();
+    private final Set<String> needed = new TreeSet<>();
+
+    /** Notes a broker that goes to Docker only because it has a network. */
+    synchronized void hasMoved(ImageName broker) {
+        moved.add(broker.repository());
+    }
+
+    synchronized void add(String id, ContainerSpec created) {
+        for (ContainerSpec other : inDocker.values()) {
+            if (created.hasNetwork() && other.network().equals(created.network())) {
+                noteNeed(created.image(), other.image());
+                noteNeed(other.image(), created.image());
+            }
+        }
+        inDocker.put(id, created);
+    }
+
+    private void noteNeed(ImageName client, ImageName server) {
+        if (Images.mayUse(client, server)) {
+            needed.add(server.repository());
+        }
+    }
+
+    synchronized void remove(String id) {
+        inDocker.remove(id);
+    }
+
+    /** A test that connects or disconnects containers needs real containers. */
+    synchronized void networkChanges() {
+        inDocker.values().forEach(spec -> needed.add(spec.image().repository()));
+    }
+
+    /** {@return the setting with which a worker serves the brokers that no container needs} */
+    synchronized Map<String, String> settingOfWorkers() {
+        List<String> names = moved.stream()
+                .filter(broker -> !needed.contains(broker))
+                .map(Settings::networkOf)
+                .toList();
+        return names.isEmpty()
+                ? Map.of()
+                : Map.of(
+                        ConfigurationParameters.DROP_IN_IGNORE,
+                        String.join(
+                                ",",
+                                Stream.concat(Settings.ignored().stream(), names.stream())
+                                        .toList()));
+    }
+}
