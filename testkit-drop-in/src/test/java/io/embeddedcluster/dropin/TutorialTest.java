@@ -48,6 +48,19 @@ class TutorialTest {
     }
 
     @Test
+    @Tag("comparison")
+    void faultsOfKafkaAndOfTheDatabaseShowOneBug() throws ClassNotFoundException {
+        Build build = Build.withSwitch(
+                Class.forName(Shipping.class.getName() + "Test"),
+                "request,close-,late-,outage,restart-,context,then,of topic,session,add-,IDLE,LOGIN");
+
+        assertThat(build.summary())
+                .containsPattern("violation: .*expel-member")
+                .containsPattern("violation: .*lose-answer");
+        assertThat(build.failures).hasSize(1);
+    }
+
+    @Test
     @Tag("slow")
     void regressionTestFailsBeforeTheCorrection() {
         assertThat(Build.of(UncorrectedTestCase.class, Map.of()).failures)

@@ -310,7 +310,9 @@ final class Search {
             others.finderOf(bug)
                     .filter(any -> signatures.putIfAbsent(bug.signature(), suspicion.again()) == null)
                     .ifPresent(test -> remark("The case " + planned.name() + " fails like a find of " + test + "."));
-            JudgedCase judged = Optional.ofNullable(signatures.get(bug.signature()))
+            JudgedCase judged = runReport.signatures().stream()
+                    .flatMap(each -> Stream.ofNullable(signatures.get(each)))
+                    .findFirst()
                     .map(this::ending)
                     .orElseGet(() -> {
                         awaitOpenRuns();
@@ -450,8 +452,9 @@ final class Search {
                     .accept("Confirmed after " + time.elapsed().toSeconds() + " s: "
                             + shown.text().lines().findFirst().orElse("") + " (" + planned.name() + ")");
             Result same = showing.result().again();
-            signatures.put(runReport.signature(), same);
-            shown.runReport().ifPresent(again -> signatures.put(again.signature(), same));
+            Stream.concat(Stream.of(runReport), shown.runReport().stream())
+                    .flatMap(report -> report.signatures().stream())
+                    .forEach(each -> signatures.put(each, same));
             return new JudgedCase(
                     showing.result(),
                     showing.failsTest()

@@ -24,4 +24,13 @@ public record RunReport(
         Duration time,
         Duration longestHold,
         List<LaterMoments.SecondFault> secondFaults)
-        implements Serializable {}
+        implements Serializable {
+
+    /** {@return texts of which two failures share one if they show one bug} Faults of two servers can lead one line of the application to the same harm. */
+    public List<String> signatures() {
+        return line.isEmpty() || record.differences().isEmpty() || record.hasWorkLeft()
+                ? List.of(signature)
+                : List.of(
+                        signature, record.symptom() + line.substring(0, line.indexOf(')') + 1) + record.differences());
+    }
+}
