@@ -52,9 +52,10 @@ class ExploredFactsTest {
     void pollOfATestIsNoSurplusOfWrites() {
         SystemAdapter adapter = ClusterParts.of(redis).adapter();
 
-        assertThat(Stream.of("GET", "HKEYS", "SSCAN", "ZREVRANGE", "XINFO").map(adapter::role))
+        assertThat(Stream.of("GET", "HKEYS", "SSCAN", "ZREVRANGE", "XINFO").map(adapter.traffic()::role))
                 .containsOnly(RequestRole.READS);
-        assertThat(Stream.of("GETDEL", "SORT", "EVAL").map(adapter::role)).containsOnly(RequestRole.WRITES);
+        assertThat(Stream.of("GETDEL", "SORT", "EVAL").map(adapter.traffic()::role))
+                .containsOnly(RequestRole.WRITES);
     }
 
     @Test

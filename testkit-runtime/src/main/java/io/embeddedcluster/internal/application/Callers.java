@@ -87,7 +87,7 @@ final class Callers implements AutoCloseable {
         if (clientIds.size() < MOST_PRESENCES) {
             clientIds.add(request.clientId());
         }
-        if (presence.adapter().role(request.api()) == RequestRole.RECEIVES
+        if (presence.adapter().traffic().role(request.api()) == RequestRole.RECEIVES
                 || !request.named("group").isEmpty()) {
             consumedFrom.add(member);
         }

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.catalog;
 
 /** The meaning of a request for the application. */
 public enum RequestRole {
-    /** The request is no work, such as a heartbeat. It is a moment only if it {@linkplain SystemAdapter#startsClient starts a client}. */
+    /** The request is no work, such as a heartbeat. It is a moment only if it {@linkplain SystemTraffic#startsClient starts a client}. */
     NONE,
     /** The request puts a message into a topic or queue. */
     SENDS,

@@ -2,11 +2,9 @@ package io.embeddedcluster.internal.catalog;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.embeddedcluster.world.RunningCluster;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What applications and explorations must know about one cluster. This class suits a system whose servers name no addresses, and keep nothing for a
+ * The addresses, the faults and the state of one cluster. This class suits a system whose servers name no addresses, and keep nothing for a
  * client that has gone. Other systems override some methods.
  *
  * <p>Threading: any thread but an event loop, unless a method says otherwise.
@@ -24,13 +22,20 @@ import java.util.stream.Collectors;
 public class SystemAdapter {
 
     private final String key;
+    private final SystemTraffic traffic;
     private volatile boolean isBehindLink;
     private final Supplier<? extends List<? extends ClusterNode>> nodes;
 
     /** @param key under which an instance gets the addresses of the nodes */
-    public SystemAdapter(String key, Supplier<? extends List<? extends ClusterNode>> nodes) {
+    public SystemAdapter(String key, Supplier<? extends List<? extends ClusterNode>> nodes, SystemTraffic traffic) {
         this.key = key;
+        this.traffic = traffic;
         this.nodes = nodes;
+    }
+
+    /** {@return the meaning of the requests} Threading: any thread. */
+    public final SystemTraffic traffic() {
+        return traffic;
     }
 
     /** Notes that the only node is a link to a broker that the testkit can neither stop nor look into. Returns this adapter. */
@@ -82,61 +87,6 @@ public class SystemAdapter {
     /** {@return whether the clients use TLS} Then the {@link #translator} works inside the node, and otherwise in the instance. Threading: any thread. */
     public boolean hasTls() {
         return false;
-    }
-
-    /** {@return what a request does} Threading: any thread. */
-    public RequestRole role(String api) {
-        return RequestRole.WRITES;
-    }
-
-    /** {@return whether a request without a role prepares the work of a client, as a join or a declaration does} Threading: any thread. */
-    public boolean startsClient(String api) {
-        return false;
-    }
-
-    /** {@return the beginnings of the names of all classes that pass the error of a fault on to their caller} Threading: any thread. */
-    public List<String> libraryPackages() {
-        return List.of();
-    }
-
-    /** {@return the methods of the usual clients that show whose call a request is} Threading: any thread. */
-    public ClientCalls clientCalls() {
-        return new ClientCalls(List.of(), Set.of(), Set.of());
-    }
-
-    /** {@return the beginnings of the names of the classes that only a consumer runs, if it has connections of its own} Threading: any thread. */
-    public List<String> consumerPackages() {
-        return List.of();
-    }
-
-    /** {@return the name of the thread from which the usual client sends this request, if the name has the id of the client} Threading: any thread. */
-    public Optional<String> sendingThread(EdgeRequest request) {
-        return Optional.empty();
-    }
-
-    /** {@return whether a message to this subject can end up in the topic or queue with this name} Threading: any thread. */
-    public boolean mayLeadTo(RequestSubject target, String queue) {
-        return target.name().equals(queue);
-    }
-
-    /** {@return whether the answer to a request shows that an application without effects makes progress} Threading: any thread. */
-    public boolean showsProgress(String api) {
-        return role(api) != RequestRole.CONFIRMS && role(api) != RequestRole.READS;
-    }
-
-    /** {@return whether a write counts only after a commit, so that its repetition doubles nothing} Threading: any thread. */
-    public boolean awaitsCommit(EdgeRequest request) {
-        return false;
-    }
-
-    /** {@return whether a request replaces or deletes the whole value of its subject} Threading: any thread. */
-    public boolean replacesValue(EdgeRequest request) {
-        return false;
-    }
-
-    /** {@return how long the usual clients wait before they connect again} Threading: any thread. */
-    public Duration reconnectPause() {
-        return Duration.ZERO;
     }
 
     /** {@return the faults that only this system has, as far as its engine can inject them} Explorations and schedules both read this list. */
@@ -215,19 +165,9 @@ public class SystemAdapter {
         return Optional.empty();
     }
 
-    /** {@return how long after its last use a usual pool hands out a connection without a check} */
-    public Duration uncheckedTimeInPools() {
-        return Duration.ZERO;
-    }
-
     /** {@return why the application needs real time, as a part of a sentence} */
     public Optional<String> againstSkippedTime() {
         return Optional.of("a real broker behind a link has its own clock").filter(any -> isBehindLink);
-    }
-
-    /** {@return whether each client waits for its answer, so that the stack of the test shows the test's own calls} Threading: any thread. */
-    public boolean hasBlockingCalls() {
-        return false;
     }
 
     /** {@return how many messages the servers have given up after timers that are much shorter than in production} */

@@ -12,6 +12,7 @@ import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
@@ -231,7 +232,7 @@ public class FaultInjector implements ClusterFaults {
 
     /** {@return this cluster as applications and explorations see it} */
     protected SystemAdapter adapter() {
-        return new SystemAdapter(engine.name() + ".nodes", nodes);
+        return new SystemAdapter(engine.name() + ".nodes", nodes, new SystemTraffic());
     }
 
     @Override

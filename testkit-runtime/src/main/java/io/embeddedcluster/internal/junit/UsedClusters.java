@@ -121,7 +121,7 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
         return new RequestRule() {
             @Override
             public AnswerVerdict onAnswer(EdgeRequest request) {
-                RequestRole role = adapter.role(request.api());
+                RequestRole role = adapter.traffic().role(request.api());
                 if (!request.isFromNode()
                         && role != RequestRole.NONE
                         && !(role == RequestRole.RECEIVES && request.isInVain())) {

@@ -30,7 +30,7 @@ record ContextFaults(Moments moments, HostedApplication application) {
 
     /** {@return the faults at the requests to one member} An application with instances gets its kills there. */
     Stream<FaultType> all(SystemAdapter adapter, Predicate<String> requests) {
-        Predicate<String> apis = requests.and(api -> adapter.role(api) != RequestRole.READS);
+        Predicate<String> apis = requests.and(api -> adapter.traffic().role(api) != RequestRole.READS);
         Stream<FaultType> kills = Stream.of(
                         FaultType.after("kill-context-after", 3, KILLED, apis),
                         FaultType.before("kill-context-before", 3, KILLED, apis))

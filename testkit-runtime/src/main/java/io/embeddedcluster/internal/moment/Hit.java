@@ -49,7 +49,8 @@ public record Hit(
                 System.nanoTime(),
                 faultType.traits().contains(FaultType.Trait.LOSES_SILENTLY)
                         && occurrence.caller() != Caller.APPLICATION
-                        && test.callsDirectly(occurrence.member().adapter().libraryPackages()));
+                        && test.callsDirectly(
+                                occurrence.member().adapter().traffic().libraryPackages()));
     }
 
     /** {@return whether the fault has come while the application or a client started} */

@@ -34,7 +34,7 @@ public final class LateRequest implements Moments.Listener {
                         NAME,
                         4,
                         "the request to {node} was late, so that other clients overtook it",
-                        api -> writes.contains(adapter.role(api)))
+                        api -> writes.contains(adapter.traffic().role(api)))
                 .with(FaultType.Trait.LEAVES_NO_TRACE, FaultType.Trait.NEEDS_NO_RECONNECT, FaultType.Trait.SPARES_INPUT)
                 .does(context -> {
                     LateRequest others = new LateRequest(context.request().peer());

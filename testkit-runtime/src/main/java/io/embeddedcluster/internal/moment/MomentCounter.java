@@ -126,8 +126,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 && occurrence.instance().isEmpty()
                 && wide.size() < MOST_NAMES
                 && moments.callers()
-                        .isTestIn(frame ->
-                                TestStack.isIn(occurrence.member().adapter().libraryPackages(), frame))) {
+                        .isTestIn(frame -> TestStack.isIn(
+                                occurrence.member().adapter().traffic().libraryPackages(), frame))) {
             startsOfTest.add(occurrence.wideName());
         }
         countAllNames(occurrence);

@@ -181,7 +181,7 @@ public final class Moments implements AutoCloseable {
     /** {@return how long the clients of the slowest system wait before they connect again} */
     public Duration reconnectPause() {
         return members().stream()
-                .map(member -> member.adapter().reconnectPause())
+                .map(member -> member.adapter().traffic().reconnectPause())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }
@@ -221,10 +221,10 @@ public final class Moments implements AutoCloseable {
         return starterOfContext.filter(TestStack::loadsContext).isPresent();
     }
 
-    /** {@return the {@link SystemAdapter#libraryPackages} of all members} */
+    /** {@return the {@link SystemTraffic#libraryPackages} of all members} */
     public List<String> libraryPackages() {
         return members().stream()
-                .flatMap(member -> member.adapter().libraryPackages().stream())
+                .flatMap(member -> member.adapter().traffic().libraryPackages().stream())
                 .toList();
     }
 
@@ -285,7 +285,7 @@ public final class Moments implements AutoCloseable {
         }
 
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
-            RequestRole role = adapter.role(request.api());
+            RequestRole role = adapter.traffic().role(request.api());
             if (request.isFromNode()) {
                 return Optional.empty();
             }
@@ -293,7 +293,7 @@ public final class Moments implements AutoCloseable {
                 if (side == FaultType.Side.BEFORE) {
                     callers.prepares(occurrence(request, role, side));
                 }
-                return role == RequestRole.SUBSCRIBES || adapter.startsClient(request.api())
+                return role == RequestRole.SUBSCRIBES || adapter.traffic().startsClient(request.api())
                         ? show(occurrence(request, RequestRole.STARTS, side))
                         : Optional.empty();
             }
@@ -305,7 +305,7 @@ public final class Moments implements AutoCloseable {
             if (request.isInVain() || (role == RequestRole.RECEIVES && side == FaultType.Side.BEFORE)) {
                 return Optional.empty();
             }
-            if (!hasEffects && side == FaultType.Side.AFTER && adapter.showsProgress(request.api())) {
+            if (!hasEffects && side == FaultType.Side.AFTER && adapter.traffic().showsProgress(request.api())) {
                 progress();
             }
             if (occurrence.isReceipt()) {

@@ -47,7 +47,10 @@ public final class Progress implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence step) {
         boolean isWork = step.isEffect()
-                || step.member().adapter().showsProgress(step.request().api());
+                || step.member()
+                        .adapter()
+                        .traffic()
+                        .showsProgress(step.request().api());
         if (isWork && StepLog.isStep(step, step.role())) {
             String kind = step.stepNames().get(0);
             if (rule.counts(

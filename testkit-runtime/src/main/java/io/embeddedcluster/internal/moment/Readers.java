@@ -137,7 +137,7 @@ final class Readers {
                         .filter(target -> {
                             SystemAdapter adapter = target.getValue().adapter();
                             return ofApplication.stream()
-                                    .anyMatch(reader -> adapter.mayLeadTo(target.getKey(), reader.source()));
+                                    .anyMatch(reader -> adapter.traffic().mayLeadTo(target.getKey(), reader.source()));
                         })
                         .map(target -> Occurrence.general(target.getKey().name()))
                         .collect(Collectors.toSet()),

@@ -72,7 +72,7 @@ public final class RequestCallers {
     }
 
     void watch(ClusterParts member) {
-        watch.ifPresent(known -> known.add(member.adapter().clientCalls()));
+        watch.ifPresent(known -> known.add(member.adapter().traffic().clientCalls()));
         synchronized (this) {
             unseen.ifPresent(guess -> guess.add(member, code().orElseThrow()));
         }
@@ -113,7 +113,7 @@ public final class RequestCallers {
     }
 
     private boolean isTestInConsumer(Occurrence receipt) {
-        List<String> packages = receipt.member().adapter().consumerPackages();
+        List<String> packages = receipt.member().adapter().traffic().consumerPackages();
         return !packages.isEmpty()
                 && receipt.instance().isEmpty()
                 && isTestIn(frame -> TestStack.isIn(packages, frame));
@@ -129,7 +129,7 @@ public final class RequestCallers {
     }
 
     private boolean readsOrFillsDatabase(Occurrence call) {
-        return call.member().adapter().hasBlockingCalls()
+        return call.member().adapter().traffic().hasBlockingCalls()
                 && (call.role() == RequestRole.READS
                         || (!hasReceipt
                                 && sendingApis.isEmpty()
@@ -178,7 +178,7 @@ public final class RequestCallers {
 
     /** The test can wait in its own poll while the application gets a message. */
     private Caller lookAtReader(Occurrence call) {
-        Set<String> polls = call.member().adapter().clientCalls().polls();
+        Set<String> polls = call.member().adapter().traffic().clientCalls().polls();
         if (call.role() == RequestRole.DELIVERS) {
             return Caller.UNKNOWN;
         }
@@ -200,7 +200,7 @@ public final class RequestCallers {
     }
 
     private boolean isTestInCall(Occurrence request, String api) {
-        List<String> methods = request.member().adapter().clientCalls().calls().stream()
+        List<String> methods = request.member().adapter().traffic().clientCalls().calls().stream()
                 .filter(call -> call.api().equals(api))
                 .map(Call::method)
                 .toList();
@@ -208,7 +208,7 @@ public final class RequestCallers {
     }
 
     private Caller look(Occurrence call) {
-        List<String> packages = call.member().adapter().libraryPackages();
+        List<String> packages = call.member().adapter().traffic().libraryPackages();
         String api = call.request().api();
         return isTestInCall(call, api)
                         || isTestIn(frame -> TestStack.isIn(packages, frame)

@@ -47,7 +47,7 @@ final class StaleWrites {
             Map<String, Read> readers = reads.computeIfAbsent(place, first -> new HashMap<>());
             if (handled.role() == RequestRole.READS) {
                 readers.put(client, new Read(request.api(), Optional.empty()));
-            } else if (handled.member().adapter().replacesValue(request)) {
+            } else if (handled.member().adapter().traffic().replacesValue(request)) {
                 Optional.ofNullable(readers.remove(client))
                         .filter(any -> !request.isInVain())
                         .ifPresent(read -> note(read, request.api(), subject));

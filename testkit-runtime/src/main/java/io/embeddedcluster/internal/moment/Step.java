@@ -34,7 +34,7 @@ public record Step(
                 occurrence.describeWithoutActor(),
                 role,
                 occurrence.isEffect() ? "" : occurrence.system(),
-                occurrence.member().adapter().awaitsCommit(occurrence.request()),
+                occurrence.member().adapter().traffic().awaitsCommit(occurrence.request()),
                 occurrence.application().orElse(""),
                 occurrence.instance().map(Instance::name).orElse(""),
                 arrivalNanos.orElse(nanos),

@@ -151,6 +151,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                     || occurrence
                             .member()
                             .adapter()
+                            .traffic()
                             .showsProgress(occurrence.request().api());
             occurrence.stepNames().forEach(name -> add(name, Form.of(occurrence), occurrence, isWork));
             if (occurrence.isEffect() && effects.size() < MOST_TIMES) {
@@ -255,7 +256,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                 tally.first.member(),
                 tally.first.role(),
                 tally.isWork,
-                tally.first.member().adapter().awaitsCommit(tally.first.request()),
+                tally.first.member().adapter().traffic().awaitsCommit(tally.first.request()),
                 tally.count,
                 List.copyOf(tally.firstNanos),
                 tally.lastNanos);

@@ -95,8 +95,10 @@ public final class TestInput implements Moments.Listener, AutoCloseable {
         return send.stepNames().contains(name)
                 || send.subjects().stream()
                         .map(subject -> new RequestSubject(subject.kind(), Occurrence.general(subject.name())))
-                        .anyMatch(subject ->
-                                send.member().adapter().mayLeadTo(subject, name.substring(name.indexOf(' ') + 1)));
+                        .anyMatch(subject -> send.member()
+                                .adapter()
+                                .traffic()
+                                .mayLeadTo(subject, name.substring(name.indexOf(' ') + 1)));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class UnseenSends {
     private int lookCount;
 
     void add(ClusterParts member, TestCode code) {
-        clientPackages.addAll(member.adapter().libraryPackages());
+        clientPackages.addAll(member.adapter().traffic().libraryPackages());
         mayTestSend = code.maySend(clientPackages);
     }
 

@@ -49,12 +49,17 @@ final class WrongAddresses {
         String clientId = occurrence.request().clientId();
         for (ApplicationEngine application : moments.applications()) {
             if (adapter.hasServers() && !application.hasReached(member)) {
-                look(application, member, adapter.libraryPackages(), () -> application.hasReached(member));
+                look(application, member, adapter.traffic().libraryPackages(), () -> application.hasReached(member));
             }
             if (occurrence.isReceipt() && !application.hasConsumedFrom(member)) {
-                look(application, member, adapter.consumerPackages(), () -> application.hasConsumedFrom(member));
+                look(
+                        application,
+                        member,
+                        adapter.traffic().consumerPackages(),
+                        () -> application.hasConsumedFrom(member));
             }
-            adapter.sendingThread(occurrence.request())
+            adapter.traffic()
+                    .sendingThread(occurrence.request())
                     .flatMap(application::instanceWithThread)
                     .ifPresent(instance -> suspects.add(
                             new Suspect(application, instance, member, () -> application.hasClient(clientId))));

@@ -56,7 +56,7 @@ public final class TestWaits implements AutoCloseable {
         this.listener = listener;
         this.endOfPolls = SkippedTime.watchCalls(
                 moments.members().stream()
-                        .flatMap(member -> member.adapter().clientCalls().polls().stream())
+                        .flatMap(member -> member.adapter().traffic().clientCalls().polls().stream())
                         .collect(Collectors.toSet()),
                 (method, arguments) -> beforePoll());
         this.timeouts = new CoroutineTimeouts(moments.members().get(0).engine());

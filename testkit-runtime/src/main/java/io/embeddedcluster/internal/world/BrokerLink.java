@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.world;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -36,7 +37,9 @@ public record BrokerLink(
     /** {@return a link that knows no protocol} */
     public static BrokerLink ofBytes(String nodePrefix) {
         return new BrokerLink(
-                nodePrefix, host -> Optional.empty(), nodes -> new SystemAdapter(nodePrefix + ".nodes", nodes));
+                nodePrefix,
+                host -> Optional.empty(),
+                nodes -> new SystemAdapter(nodePrefix + ".nodes", nodes, new SystemTraffic()));
     }
 
     /** Opens a link to an address, and shows it to explorations. Its node gets the first free number. Threading: any thread but an event loop. */

@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
@@ -19,7 +20,7 @@ record LinkHandle(RunningCluster cluster) implements ServiceLink {
         return new EngineHandle(engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
             @Override
             protected SystemAdapter adapter() {
-                return new SystemAdapter("link." + name, nodes);
+                return new SystemAdapter("link." + name, nodes, new SystemTraffic());
             }
         });
     }

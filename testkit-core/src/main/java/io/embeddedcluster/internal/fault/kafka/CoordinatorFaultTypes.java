@@ -90,7 +90,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     /** {@return the group of a commit, the groups that read the topic of a fetch, or for an effect all groups} */
     private List<String> groups(FaultContext context) {
         List<String> topics = context.request().named("topic");
-        List<String> named = context.request().named(KafkaClientsAdapter.GROUP);
+        List<String> named = context.request().named(KafkaTraffic.GROUP);
         return !named.isEmpty()
                 ? named
                 : engine.groups().groups().stream()

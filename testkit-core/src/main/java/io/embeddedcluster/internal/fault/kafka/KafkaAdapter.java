@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The faults of brokers and quorum nodes, and the memberships and sessions of their clients. */
-final class KafkaAdapter extends KafkaClientsAdapter {
+final class KafkaAdapter extends SystemAdapter {
 
     static final String TRANSACTION = "transactional id";
 
@@ -33,7 +34,7 @@ final class KafkaAdapter extends KafkaClientsAdapter {
     private final KafkaFaults faults;
 
     KafkaAdapter(KafkaNodes nodes, KafkaEngine engine, KafkaFaults faults) {
-        super(nodes::brokers);
+        super("bootstrap.servers", nodes::brokers, new KafkaTraffic());
         this.nodes = nodes;
         this.engine = engine;
         this.faults = faults;
@@ -126,10 +127,11 @@ final class KafkaAdapter extends KafkaClientsAdapter {
         if (can(KafkaCapability.COORDINATOR_FAULTS)) {
             request.named(TRANSACTION).forEach(engine.coordinatorFaults()::timeOut);
             if (request.api().startsWith("SHARE_")) {
-                request.named(GROUP)
+                request.named(KafkaTraffic.GROUP)
                         .forEach(group -> engine.coordinatorFaults().endShareSessions(group, request.member()));
             }
-            request.named(GROUP).forEach(group -> engine.coordinatorFaults().expel(group, request.member()::equals));
+            request.named(KafkaTraffic.GROUP)
+                    .forEach(group -> engine.coordinatorFaults().expel(group, request.member()::equals));
         }
         if (request.session() != 0 && can(KafkaCapability.SESSION_FAULTS)) {
             SessionFaultTypes.expire(engine.ensemble(), request.session());

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.real.LinkedBroker;
 import io.embeddedcluster.internal.host.live.HostPort;
@@ -15,13 +16,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** The clients of a real broker, as its link sees them. */
-public final class LinkedKafkaAdapter extends KafkaClientsAdapter {
+public final class LinkedKafkaAdapter extends SystemAdapter {
     private final LinkedBroker broker;
     private final Supplier<List<ClusterNode>> link;
 
     /** Makes the adapter of a link. */
     public LinkedKafkaAdapter(LinkedBroker broker, Supplier<List<ClusterNode>> link) {
-        super(link);
+        super("bootstrap.servers", link, new KafkaTraffic());
         this.broker = broker;
         this.link = link;
     }

@@ -23,7 +23,7 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
     List<FaultType> all() {
         String expired = "the session expired";
         List<FaultType> all = new ArrayList<>(List.of(
-                FaultType.after("expire-session-after", 3, expired, KafkaClientsAdapter.ZNODE_WRITES::contains)
+                FaultType.after("expire-session-after", 3, expired, KafkaTraffic.ZNODE_WRITES::contains)
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))
                         .scheduledAs(
@@ -33,8 +33,8 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                                 4,
                                 expired,
                                 FaultType.anyOf(FaultType.IDLE)
-                                        .or(KafkaClientsAdapter.ZNODE_WRITES::contains)
-                                        .or(KafkaClientsAdapter.ZNODE_READS::contains))
+                                        .or(KafkaTraffic.ZNODE_WRITES::contains)
+                                        .or(KafkaTraffic.ZNODE_READS::contains))
                         .onlyAt(request -> request.session() != 0)
                         .with(FaultType.Trait.SUITS_IDLE_TIME)
                         .decides(new Verdict.Drop())

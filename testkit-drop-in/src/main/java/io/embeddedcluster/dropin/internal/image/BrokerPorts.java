@@ -1,12 +1,13 @@
 package io.embeddedcluster.dropin.internal.image;
 
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.real.LinkedBroker;
 import io.embeddedcluster.internal.fault.kafka.LinkedKafkaAdapter;
 import io.embeddedcluster.internal.world.BrokerLink;
-import io.embeddedcluster.rabbitmq.internal.catalog.RabbitClientsAdapter;
+import io.embeddedcluster.rabbitmq.internal.catalog.RabbitTraffic;
 import io.embeddedcluster.rabbitmq.internal.real.RabbitRelay;
-import io.embeddedcluster.redis.internal.catalog.RedisClientsAdapter;
+import io.embeddedcluster.redis.internal.catalog.RedisTraffic;
 import io.embeddedcluster.redis.internal.real.RedisRelay;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +40,15 @@ public final class BrokerPorts {
             return Optional.of(new BrokerLink(
                     "broker", host -> Optional.of(broker.relay(host)), link -> new LinkedKafkaAdapter(broker, link)));
         } else if (port == REDIS) {
-            return Optional.of(
-                    new BrokerLink("redis", host -> Optional.of(RedisRelay.on(host)), RedisClientsAdapter::new));
+            return Optional.of(new BrokerLink(
+                    "redis",
+                    host -> Optional.of(RedisRelay.on(host)),
+                    link -> new SystemAdapter("redis.nodes", link, new RedisTraffic())));
         } else if (port == AMQP && !image.is(Images.JMS)) {
-            return Optional.of(
-                    new BrokerLink("rabbit", host -> Optional.of(RabbitRelay.on(host)), RabbitClientsAdapter::new));
+            return Optional.of(new BrokerLink(
+                    "rabbit",
+                    host -> Optional.of(RabbitRelay.on(host)),
+                    link -> new SystemAdapter("rabbitmq.nodes", link, new RabbitTraffic())));
         }
         return Optional.of(BrokerLink.ofBytes("port" + port))
                 .filter(any -> port == AMQP

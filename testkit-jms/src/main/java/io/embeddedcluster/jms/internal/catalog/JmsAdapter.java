@@ -3,11 +3,8 @@ package io.embeddedcluster.jms.internal.catalog;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.internal.catalog.ClientCalls;
-import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
@@ -18,7 +15,6 @@ import io.embeddedcluster.jms.internal.check.MessageLedger;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
 import io.embeddedcluster.jms.internal.wire.AdvertisedPorts;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,40 +25,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The moments of the clients of a JMS broker, and what the broker knows about these clients. */
+/** The addresses, the faults and the state of JMS brokers. */
 final class JmsAdapter extends SystemAdapter {
-
-    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
-            List.of(
-                    Call.of("org.apache.activemq.ActiveMQSession.send", "SEND", "getPhysicalName"),
-                    Call.of(
-                            "org.apache.activemq.artemis.jms.client.ActiveMQMessageProducer.doSendx",
-                            "SEND",
-                            "getAddress"),
-                    Call.of("org.apache.qpid.jms.JmsSession.send", "SEND", "getAddress"),
-                    Call.of(
-                            "org.apache.activemq.ActiveMQSession.createConsumer",
-                            EdgeRequest.MESSAGE,
-                            "getPhysicalName"),
-                    Call.of(
-                            "org.apache.activemq.artemis.jms.client.ActiveMQSession.createConsumer",
-                            EdgeRequest.MESSAGE,
-                            "getAddress"),
-                    Call.of("org.apache.qpid.jms.JmsSession.createConsumer", EdgeRequest.MESSAGE, "getAddress")),
-            Set.of(
-                    "org.apache.activemq.ActiveMQMessageConsumer.beforeMessageIsConsumed",
-                    "org.apache.activemq.artemis.jms.client.ActiveMQMessage.doBeforeReceive",
-                    "org.apache.qpid.jms.JmsMessageConsumer.copy"),
-            Set.of(
-                    "org.apache.activemq.ActiveMQMessageConsumer.receive",
-                    "org.apache.activemq.artemis.jms.client.ActiveMQMessageConsumer.receive",
-                    "org.apache.qpid.jms.JmsMessageConsumer.receive",
-                    "org.springframework.jms.core.JmsTemplate.receiveSelected"));
-
-    private static final Set<String> STARTING = Set.of("CONNECT");
-
-    /** The default of Spring's listener containers. The clients of the brokers wait less. */
-    private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
 
     private static final int MOST_FACTS = 3;
 
@@ -70,7 +34,7 @@ final class JmsAdapter extends SystemAdapter {
     private final Supplier<List<ClusterNode>> brokers;
 
     JmsAdapter(JmsEngine engine, Supplier<List<ClusterNode>> brokers) {
-        super("jms.nodes", brokers);
+        super("jms.nodes", brokers, new JmsTraffic());
         this.engine = engine;
         this.brokers = brokers;
     }
@@ -90,44 +54,6 @@ final class JmsAdapter extends SystemAdapter {
         return engine.plan().replicates()
                 ? Optional.of(new AdvertisedPorts(otherPorts(brokers.get(), ports)))
                 : Optional.empty();
-    }
-
-    /** A commit shows no progress, because a transacted listener container also commits after each wait in vain. */
-    @Override
-    public RequestRole role(String api) {
-        return switch (api) {
-            case "SEND" -> RequestRole.SENDS;
-            case "SUBSCRIBE" -> RequestRole.SUBSCRIBES;
-            case EdgeRequest.MESSAGE -> RequestRole.DELIVERS;
-            case "ACKNOWLEDGE", "PREPARE", "COMMIT", "ROLLBACK" -> RequestRole.CONFIRMS;
-            default -> RequestRole.NONE;
-        };
-    }
-
-    /** A consumer gets many messages at once, so only its acknowledgements show that it still works. */
-    @Override
-    public boolean showsProgress(String api) {
-        return api.equals("ACKNOWLEDGE") || super.showsProgress(api);
-    }
-
-    @Override
-    public Duration reconnectPause() {
-        return RECONNECT_PAUSE;
-    }
-
-    @Override
-    public List<String> libraryPackages() {
-        return List.of("org.apache.activemq.", "org.apache.qpid.jms.", "org.springframework.jms.");
-    }
-
-    @Override
-    public ClientCalls clientCalls() {
-        return CLIENT_CALLS;
-    }
-
-    @Override
-    public boolean startsClient(String api) {
-        return STARTING.contains(api);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.queue.Mishap;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
@@ -17,14 +18,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The faults of the nodes of RabbitMQ, and the state of their clients. */
-final class RabbitAdapter extends RabbitClientsAdapter {
+final class RabbitAdapter extends SystemAdapter {
 
     private final Operator operator;
     private final RabbitEngine engine;
     private final Clues clues;
 
     RabbitAdapter(Operator operator) {
-        super(operator.nodes());
+        super("rabbitmq.nodes", operator.nodes(), new RabbitTraffic());
         this.operator = operator;
         this.engine = operator.engine();
         this.clues = new Clues(engine);

@@ -5,6 +5,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The faults of the servers of Redis, and the state of their clients. */
-final class RedisAdapter extends RedisClientsAdapter {
+final class RedisAdapter extends SystemAdapter {
 
     private static final Set<String> SUBSCRIBING = Vocabulary.words("subscribe psubscribe ssubscribe");
 
@@ -36,7 +37,7 @@ final class RedisAdapter extends RedisClientsAdapter {
     private final Operator operator;
 
     RedisAdapter(Operator operator, ServerFaults faults) {
-        super(operator.nodes());
+        super("redis.nodes", operator.nodes(), new RedisTraffic());
 
         this.faults = faults;
         this.operator = operator;

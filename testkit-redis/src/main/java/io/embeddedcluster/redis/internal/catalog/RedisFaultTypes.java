@@ -37,8 +37,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
     private static final String REPLICATED = "a master with a replica";
 
     List<FaultType> all() {
-        Predicate<String> writes =
-                api -> adapter.role(api) == RequestRole.WRITES || adapter.role(api) == RequestRole.SENDS;
+        Predicate<String> writes = api -> adapter.traffic().role(api) == RequestRole.WRITES
+                || adapter.traffic().role(api) == RequestRole.SENDS;
         List<FaultType> faultTypes = new ArrayList<>(List.of(
                 loseAnswer(
                         "lose-answer",
@@ -82,7 +82,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                             "move-slot",
                             4,
                             "the slot of the key moved from {node} to another master",
-                            api -> CommandNames.hasKeys(api) && adapter.role(api) != RequestRole.RECEIVES)
+                            api -> CommandNames.hasKeys(api)
+                                    && adapter.traffic().role(api) != RequestRole.RECEIVES)
                     .does(this::moveSlot)
                     .scheduledAs(ApplicationFault.MOVE_SLOT, "a slot with a key", this::moveOneSlot)
                     .with(SPARES_INPUT));
@@ -138,7 +139,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                                 "evict-key",
                                 2,
                                 "the memory of {node} was full, and it evicted the key of the request",
-                                api -> CommandNames.hasKeys(api) && adapter.role(api) != RequestRole.RECEIVES)
+                                api -> CommandNames.hasKeys(api)
+                                        && adapter.traffic().role(api) != RequestRole.RECEIVES)
                         .does(context -> context.reportTarget(operator.engine()
                                         .evict(key ->
                                                 context.request().named("key").contains(key.text()))

@@ -3,11 +3,8 @@ package io.embeddedcluster.rocketmq.internal.catalog;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.internal.catalog.ClientCalls;
-import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.NodeName;
@@ -23,25 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The moments of RocketMQ's clients, and what the nodes know about these clients. */
+/** The addresses, the faults and the state of a RocketMQ cluster. */
 final class RocketMqAdapter extends SystemAdapter {
-
-    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
-            List.of(
-                    Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.send", "SEND", "getTopic"),
-                    Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.sendOneway", "SEND", "getTopic"),
-                    Call.of("org.apache.rocketmq.client.producer.DefaultMQProducer.request", "SEND", "getTopic"),
-                    Call.of(
-                            "org.apache.rocketmq.client.producer.TransactionMQProducer.sendMessageInTransaction",
-                            "SEND",
-                            "getTopic")),
-            Set.of(
-                    "org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll",
-                    "org.apache.rocketmq.client.impl.consumer.ConsumeMessageConcurrentlyService$ConsumeRequest.run",
-                    "org.apache.rocketmq.client.impl.consumer.ConsumeMessageOrderlyService$ConsumeRequest.run"),
-            Set.of("org.apache.rocketmq.client.consumer.DefaultLitePullConsumer.poll"));
-
-    private static final Set<String> STARTING = Set.of("ROUTE", "HEARTBEAT", "QUERY_OFFSET", "LOCK");
 
     private static final int MOST_FACTS = 3;
 
@@ -50,7 +30,7 @@ final class RocketMqAdapter extends SystemAdapter {
     private final ConsumerGroups groups;
 
     RocketMqAdapter(RocketMqEngine engine, NodeFaults faults) {
-        super(NodeFaults.NAME_SERVER_KEY, faults::nameServers);
+        super(NodeFaults.NAME_SERVER_KEY, faults::nameServers, new RocketMqTraffic());
         this.engine = engine;
         this.faults = faults;
         this.groups = new ConsumerGroups(engine);
@@ -68,32 +48,6 @@ final class RocketMqAdapter extends SystemAdapter {
         return engine.plan().layout().nameServers().contains(new NodeName(node))
                 ? Optional.of(new RouteTranslator(otherPorts(faults.brokers(), ports)))
                 : Optional.empty();
-    }
-
-    @Override
-    public RequestRole role(String api) {
-        return switch (api) {
-            case "SEND" -> RequestRole.SENDS;
-            case "PULL" -> RequestRole.RECEIVES;
-            case "END_TRANSACTION" -> RequestRole.WRITES;
-            case "SEND_BACK", "COMMIT_OFFSET", EdgeRequest.MESSAGE -> RequestRole.CONFIRMS;
-            default -> RequestRole.NONE;
-        };
-    }
-
-    @Override
-    public List<String> libraryPackages() {
-        return List.of("org.apache.rocketmq.client.", "org.apache.rocketmq.spring.core.");
-    }
-
-    @Override
-    public ClientCalls clientCalls() {
-        return CLIENT_CALLS;
-    }
-
-    @Override
-    public boolean startsClient(String api) {
-        return STARTING.contains(api);
     }
 
     @Override

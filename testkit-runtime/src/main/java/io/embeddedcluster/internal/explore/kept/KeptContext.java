@@ -133,7 +133,8 @@ public final class KeptContext implements AutoCloseable {
 
     private boolean hasUnseenDatabase() {
         List<String> urls = application.orElseThrow().databaseUrls();
-        boolean hasLink = members.stream().anyMatch(member -> member.adapter().hasBlockingCalls());
+        boolean hasLink =
+                members.stream().anyMatch(member -> member.adapter().traffic().hasBlockingCalls());
         return urls.stream().anyMatch(url -> !hasLink || url.matches("(?s)jdbc:(h2|hsqldb|derby|sqlite):.*"));
     }
 

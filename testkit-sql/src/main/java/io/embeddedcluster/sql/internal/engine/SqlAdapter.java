@@ -11,8 +11,6 @@ import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.sql.internal.link.SqlMoment;
-import io.embeddedcluster.sql.internal.memory.LinkedDriver;
-import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Dialect;
 import io.embeddedcluster.sql.internal.wire.SqlError;
 import java.time.Duration;
@@ -20,18 +18,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The moments and the faults of a database. */
+/** The state and the faults of a database. */
 final class SqlAdapter extends SystemAdapter {
-
-    private static final Set<String> WRITES = Stream.of(Verb.values())
-            .filter(verb -> verb.writes() || verb == Verb.COMMIT)
-            .map(Verb::name)
-            .collect(Collectors.toUnmodifiableSet());
 
     private static final Duration NEXT_WRITE_LIMIT = Duration.ofSeconds(10);
 
@@ -39,7 +30,7 @@ final class SqlAdapter extends SystemAdapter {
     private final ClusterNode node;
 
     SqlAdapter(SqlEngine engine, ClusterNode node) {
-        super("sql." + node.name() + ".address", () -> List.of(node));
+        super("sql." + node.name() + ".address", () -> List.of(node), new SqlTraffic());
         this.engine = engine;
         this.node = node;
     }
@@ -49,46 +40,6 @@ final class SqlAdapter extends SystemAdapter {
         Map<String, String> all = new LinkedHashMap<>(super.properties(ports));
         all.put("sql." + node.name() + ".url", engine.url().at(addresses(List.of(node), ports)));
         return all;
-    }
-
-    @Override
-    public RequestRole role(String api) {
-        return WRITES.contains(api)
-                ? RequestRole.WRITES
-                : api.equals(Verb.SELECT.name()) ? RequestRole.READS : RequestRole.NONE;
-    }
-
-    @Override
-    public boolean startsClient(String api) {
-        return api.equals(Verb.LOGIN.name());
-    }
-
-    @Override
-    public List<String> libraryPackages() {
-        return List.of(
-                "org.postgresql.",
-                "com.mysql.",
-                "org.mariadb.",
-                "io.r2dbc.",
-                "com.zaxxer.hikari.",
-                "org.springframework.jdbc.",
-                "org.springframework.orm.",
-                "org.springframework.dao.",
-                "org.springframework.transaction.",
-
-                // A repository of Spring Data is such a proxy.
-                "org.springframework.aop.framework.JdkDynamicAopProxy",
-                "org.hibernate.",
-                "org.jooq.",
-                "org.jdbi.",
-                "org.h2.",
-                LinkedDriver.class.getPackageName(),
-                "java.sql.");
-    }
-
-    @Override
-    public boolean hasBlockingCalls() {
-        return true;
     }
 
     @Override
@@ -105,13 +56,6 @@ final class SqlAdapter extends SystemAdapter {
                 .filter(any -> hasRealServer() && !engine.database().isFresh());
     }
 
-    /** HikariCP has 500 ms, and Tomcat's pool 3 s. */
-    @Override
-    public Duration uncheckedTimeInPools() {
-        boolean hasTomcat = SqlAdapter.class.getResource("/org/apache/tomcat/jdbc/pool/DataSource.class") != null;
-        return Duration.ofMillis(hasTomcat ? 3_050 : 550);
-    }
-
     @Override
     public Optional<String> againstSkippedTime() {
         return engine.useOfClock()
@@ -121,11 +65,6 @@ final class SqlAdapter extends SystemAdapter {
 
     private boolean hasRealServer() {
         return engine.url().dialect() != Dialect.H2;
-    }
-
-    @Override
-    public boolean awaitsCommit(EdgeRequest request) {
-        return WRITES.contains(request.api()) && !SqlMoment.commits(request);
     }
 
     @Override
@@ -172,7 +111,7 @@ final class SqlAdapter extends SystemAdapter {
                                 "{node} could not serialize the transaction",
                                 SqlError.SERIALIZATION_FAILURE,
                                 any -> true),
-                        FaultType.before("end-session", 5, "{node} ended the session", WRITES::contains)
+                        FaultType.before("end-session", 5, "{node} ended the session", SqlTraffic.WRITES::contains)
                                 .onlyAt(any -> hasRealServer())
                                 .decides(new Verdict.AnswerWithError(SqlError.ENDED_SESSION.name())),
                         FaultType.after(
@@ -188,7 +127,7 @@ final class SqlAdapter extends SystemAdapter {
 
     /** The query of a function can write and commit too. */
     private boolean isStatement(String api) {
-        return role(api) != RequestRole.NONE;
+        return traffic().role(api) != RequestRole.NONE;
     }
 
     /** A failover proves nothing unless an old connection writes again. */

@@ -16,7 +16,7 @@ public final class SocketFaults extends FaultInjector {
     /** Makes the faults of a running link. */
     public SocketFaults(ZeroMqEngine engine, ActiveFaults active, Supplier<List<ClusterNode>> nodes) {
         super(engine, active, nodes);
-        adapter = new ZeroMqAdapter(engine, nodes, new SocketFaultTypes(engine, this, nodes));
+        adapter = new ZeroMqAdapter(engine, nodes, new SocketFaultTypes(engine, this, nodes), new ZeroMqTraffic());
     }
 
     @Override

@@ -1,19 +1,17 @@
 package io.embeddedcluster.internal.fault.kafka;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** The moments of the clients of brokers and quorum nodes. */
-public class KafkaClientsAdapter extends SystemAdapter {
+public final class KafkaTraffic extends SystemTraffic {
     private static final ClientCalls CLIENT_CALLS = new ClientCalls(
             List.of(
                     Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic", "getClientId")
@@ -55,10 +53,8 @@ public class KafkaClientsAdapter extends SystemAdapter {
     private static final Set<String> CONFIRMING =
             Set.of("OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", "SHARE_ACKNOWLEDGE", EdgeRequest.MESSAGE);
 
-    /** Makes the adapter of these servers. */
-    public KafkaClientsAdapter(Supplier<? extends List<? extends ClusterNode>> nodes) {
-        super("bootstrap.servers", nodes);
-    }
+    /** Keeps no state. */
+    public KafkaTraffic() {}
 
     @Override
     public RequestRole role(String api) {

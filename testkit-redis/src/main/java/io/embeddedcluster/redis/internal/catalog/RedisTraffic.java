@@ -1,19 +1,17 @@
 package io.embeddedcluster.redis.internal.catalog;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.journal.Vocabulary;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** The moments of the clients of Redis. */
-public class RedisClientsAdapter extends SystemAdapter {
+public final class RedisTraffic extends SystemTraffic {
     private static final ClientCalls CLIENT_CALLS = new ClientCalls(
             List.of(
                     Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType"),
@@ -31,10 +29,8 @@ public class RedisClientsAdapter extends SystemAdapter {
             "LPOP RPOP BLPOP BRPOP LMPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH XREAD XREADGROUP XCLAIM XAUTOCLAIM SPOP ZPOPMIN ZPOPMAX ZMPOP BZPOPMIN BZPOPMAX BZMPOP");
     private static final Set<String> REPLACING = Vocabulary.words("SET SETEX PSETEX MSET DEL UNLINK");
 
-    /** Makes the adapter of these servers. */
-    public RedisClientsAdapter(Supplier<? extends List<? extends ClusterNode>> nodes) {
-        super("redis.nodes", nodes);
-    }
+    /** Keeps no state. */
+    public RedisTraffic() {}
 
     @Override
     public RequestRole role(String api) {

@@ -1,21 +1,19 @@
 package io.embeddedcluster.rabbitmq.internal.catalog;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** The moments of the clients of RabbitMQ. */
-public class RabbitClientsAdapter extends SystemAdapter {
+public final class RabbitTraffic extends SystemTraffic {
     private static final ClientCalls CLIENT_CALLS = new ClientCalls(
             List.of(
                     Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicPublish", "PUBLISH", 2),
@@ -35,10 +33,8 @@ public class RabbitClientsAdapter extends SystemAdapter {
     /** The default of amqp-client and of Spring's listener containers. */
     private static final Duration RECONNECT_PAUSE = Duration.ofSeconds(5);
 
-    /** Makes the adapter of these servers. */
-    public RabbitClientsAdapter(Supplier<? extends List<? extends ClusterNode>> nodes) {
-        super("rabbitmq.nodes", nodes);
-    }
+    /** Keeps no state. */
+    public RabbitTraffic() {}
 
     @Override
     public RequestRole role(String api) {
