@@ -55,8 +55,8 @@ class TutorialTest {
                 "request,close-,late-,outage,restart-,context,then,of topic,session,add-,IDLE,LOGIN");
 
         assertThat(build.summary())
-                .containsPattern("violation: .*expel-member")
-                .containsPattern("violation: .*lose-answer");
+                .containsPattern("violation.*: expel-member")
+                .containsPattern("violation.*: lose-answer");
         assertThat(build.failures).hasSize(1);
     }
 

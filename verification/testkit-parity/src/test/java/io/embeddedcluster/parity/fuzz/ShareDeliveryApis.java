@@ -110,9 +110,10 @@ final class ShareDeliveryApis {
                     BATCHES + ".acknowledge_types",
                     scene -> Draw.oneOf(1, 1, 1, Math.max(0, lastOffset - firstOffset + 1))
                             .draw(scene));
-            field(
-                    BATCHES + ".acknowledge_types.each",
-                    Draw.mostly(Draw.oneOf(1, 2, 2, 3), Draw.oneOf(0, RENEW, RENEW, 5)));
+            // observed: in Kafka, a fetch races with the release that it carries, and sometimes gets the released
+            // records.
+            Draw usualType = key == ApiKeys.SHARE_FETCH ? Draw.oneOf(1, 1, 1, 3) : Draw.oneOf(1, 2, 2, 3);
+            field(BATCHES + ".acknowledge_types.each", Draw.mostly(usualType, Draw.oneOf(0, RENEW, RENEW, 5)));
             field("forgotten_topics_data", Draw.oneOf(0));
             unordered("responses", "partitions");
         }
