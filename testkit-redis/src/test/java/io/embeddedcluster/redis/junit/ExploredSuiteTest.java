@@ -36,8 +36,8 @@ class ExploredSuiteTest {
                 run(SameBugTestCase.class, ON, ONLY_LOSSES, "embeddedcluster.explore.fail=unexplored");
 
         assertThat(failures(results))
-                .singleElement()
-                .satisfies(failure ->
+                .hasSize(2)
+                .anySatisfy(failure ->
                         assertThat(failure).hasStackTraceContaining("*: wrong at INCR of key count because"));
         assertThat(summaries(results))
                 .filteredOn(summary -> summary.contains("\nFind: "))

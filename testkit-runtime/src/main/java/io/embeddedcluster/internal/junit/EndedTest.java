@@ -18,7 +18,6 @@ import io.embeddedcluster.internal.junit.platform.SeveralFailures;
 import io.embeddedcluster.internal.source.QuarkusTests;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -184,12 +183,16 @@ final class EndedTest {
 
     /** A test can need the topics or queues that a static initializer has created in its lasting cluster. */
     private Explored explore(Suite suite, List<AssertionError> finds) {
-        Iterator<UndeclaredRun.Mode> modes = used.modes().iterator();
-        Explored explored;
-        do {
-            explored = explore(suite, exploration.describe(false, modes.next()), finds);
-        } while (!explored.summary().obstacle().isEmpty() && modes.hasNext());
-        return explored;
+        List<Explored> attempts = new ArrayList<>();
+        for (UndeclaredRun.Mode mode : used.modes()) {
+            Explored explored = explore(suite, exploration.describe(false, mode), finds);
+            if (explored.summary().obstacle().isEmpty()) {
+                return explored;
+            }
+            attempts.add(explored);
+        }
+        // A later attempt can fail only because it meets old data.
+        return attempts.get(0);
     }
 
     private Explored explore(Suite suite, WorkerOrders.ExploredTest test, List<AssertionError> finds) {
