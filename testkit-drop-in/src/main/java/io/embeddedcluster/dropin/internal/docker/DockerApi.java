@@ -1,11 +1,13 @@
 package io.embeddedcluster.dropin.internal.docker;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.UrlDatabases;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Response;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
+import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
 
 /** Answers the requests of Testcontainers, or passes them on to the real Docker. It opens no port. Threading: any thread. */
 final class DockerApi implements DockerHttpClient {
@@ -28,6 +32,18 @@ final class DockerApi implements DockerHttpClient {
         placement = new Placement(docker);
         real = docker.map(RealContainers::new);
         served = new ServedContainers(placement, real);
+    }
+
+    /** @param hostWithoutDocker only fills the configuration; no request goes there */
+    static DockerClient newClient(URI hostWithoutDocker) {
+        Optional<RealDocker> docker = RealDocker.find();
+        return DockerClientImpl.getInstance(
+                docker.map(RealDocker::config)
+                        .orElseGet(() -> DefaultDockerClientConfig.createDefaultConfigBuilder()
+                                .withDockerHost(hostWithoutDocker.toString())
+                                .withDockerTlsVerify(false)
+                                .build()),
+                new DockerApi(docker));
     }
 
     @Override

@@ -5,13 +5,10 @@ import com.github.dockerjava.api.model.Info;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import java.lang.reflect.Field;
 import java.net.URI;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
 
 /** Gives Testcontainers a client whose requests never leave the JVM, unless they are for a real Docker. Testcontainers loads this class as a service. */
 public final class DropInStrategy extends DockerClientProviderStrategy {
@@ -21,6 +18,11 @@ public final class DropInStrategy extends DockerClientProviderStrategy {
 
     /** Called by Testcontainers. */
     public DropInStrategy() {}
+
+    /** {@return whether Testcontainers has a transport that this module can replace} This class must also load in older releases. */
+    public static boolean fitsRelease() {
+        return Settings.has("org.testcontainers.dockerclient.TransportConfig");
+    }
 
     /** Lets this strategy win against {@code DOCKER_HOST} and against the strategy that Testcontainers has remembered. */
     public static void install() {
@@ -42,7 +44,7 @@ public final class DropInStrategy extends DockerClientProviderStrategy {
 
     @Override
     protected boolean isApplicable() {
-        return Settings.isOn();
+        return Settings.isOn() && fitsRelease();
     }
 
     @Override
@@ -105,19 +107,8 @@ public final class DropInStrategy extends DockerClientProviderStrategy {
         if (client == null) {
             client = SharedServers.strategy()
                     .map(DockerClientProviderStrategy::getDockerClient)
-                    .orElseGet(DropInStrategy::newClient);
+                    .orElseGet(() -> DockerApi.newClient(NOWHERE));
         }
         return client;
-    }
-
-    private static DockerClient newClient() {
-        Optional<RealDocker> real = RealDocker.find();
-        return DockerClientImpl.getInstance(
-                real.map(RealDocker::config)
-                        .orElseGet(() -> DefaultDockerClientConfig.createDefaultConfigBuilder()
-                                .withDockerHost(NOWHERE.toString())
-                                .withDockerTlsVerify(false)
-                                .build()),
-                new DockerApi(real));
     }
 }
