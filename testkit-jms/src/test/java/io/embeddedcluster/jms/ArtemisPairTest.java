@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class ArtemisPairTest {
 
     private static final int ROUND_COUNT = Integer.getInteger("pair.rounds", 50);
+    private static final int SHOWN_ENTRIES = 40;
 
     private final JmsCluster cluster =
             JmsCluster.builder().nodes(2).queue(PairLoad.QUEUE).start();
@@ -111,7 +113,7 @@ class ArtemisPairTest {
     @Tag("comparison")
     void shutdownHandsOver() {
         for (int round = 0; round < 4; round++) {
-            cluster.await().isRecovered();
+            awaitRecovery();
             load.awaitProgress();
             ClusterNode former = cluster.active();
             former.shutdown();
@@ -157,6 +159,15 @@ class ArtemisPairTest {
             fault.accept(cluster.active());
         }
         assertNoLoss();
+    }
+
+    private void awaitRecovery() {
+        try {
+            cluster.await().isRecovered();
+        } catch (ClusterStateException stuck) {
+            throw new AssertionError(
+                    "the journal ends with " + cluster.journal().since(Math.max(0, nextEntry - SHOWN_ENTRIES)), stuck);
+        }
     }
 
     private void takeOverDuring(Fault split, ClusterNode former) {
