@@ -79,6 +79,11 @@ public final class Agent {
         TIMEKEEPER.allow(isAllowed);
     }
 
+    /** Forbids jumps while a condition holds, which must not wait or throw. A later call replaces the condition. */
+    public static void keepRealTimeWhile(BooleanSupplier condition) {
+        TIMEKEEPER.keepRealTimeWhile(condition);
+    }
+
     /** Sets the least length of a jump. The timekeeper asks before each jump, so the supplier must not wait or throw. */
     public static void jumpAtLeast(LongSupplier nanos) {
         TIMEKEEPER.jumpAtLeast(nanos);

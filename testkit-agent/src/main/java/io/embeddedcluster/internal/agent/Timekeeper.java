@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** The thread that moves the clock to the next deadline whenever all other threads wait. Threading: any thread can call the methods. */
@@ -34,6 +35,7 @@ final class Timekeeper {
     private volatile boolean waitsForOutside;
 
     private volatile LongSupplier leastJumpNanos = () -> 0;
+    private volatile BooleanSupplier needsRealTime = () -> false;
     private int eagerCount;
     private long tickRealNanos = System.nanoTime();
     private long calmSinceRealNanos = System.nanoTime();
@@ -46,6 +48,14 @@ final class Timekeeper {
     void allow(boolean jumps) {
         isAllowed = jumps;
         LockSupport.unpark(thread);
+    }
+
+    void keepRealTimeWhile(BooleanSupplier condition) {
+        needsRealTime = condition;
+    }
+
+    private boolean mayJump() {
+        return isAllowed && defect.isEmpty() && !needsRealTime.getAsBoolean();
     }
 
     void jumpAtLeast(LongSupplier nanos) {
@@ -62,7 +72,7 @@ final class Timekeeper {
     }
 
     boolean isHeldUp() {
-        return !isAllowed || !defect.isEmpty() || waitsForOutside;
+        return !mayJump() || waitsForOutside;
     }
 
     void runAtNextTick(Runnable task) {
@@ -95,11 +105,11 @@ final class Timekeeper {
     /** {@return the real time until the next look} */
     private long look() {
         Standstill standstill = new Standstill();
-        if (!isAllowed || !defect.isEmpty()) {
+        if (!mayJump()) {
             beginCalm();
             return WITHOUT_JUMPS_NANOS;
         }
-        if (standstill.lastsUntilDeadline() && isAllowed) {
+        if (standstill.lastsUntilDeadline() && mayJump()) {
             SkippingClock.jumpTo(standstill.deadlineNanos(leastJumpNanos.getAsLong()));
             eagerCount = EAGER_LOOKS;
             waitsForOutside = false;

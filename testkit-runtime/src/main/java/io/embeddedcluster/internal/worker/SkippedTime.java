@@ -101,6 +101,11 @@ public final class SkippedTime {
         return call("isHeldUp").map(Boolean.class::cast).orElse(true);
     }
 
+    /** Forbids jumps while a condition holds, which must not wait or throw. A later call replaces the condition. */
+    public static void keepRealTimeWhile(BooleanSupplier condition) {
+        call("keepRealTimeWhile", condition);
+    }
+
     /** Sets the least length of a jump. The agent asks before each jump, so the supplier must not wait or throw. */
     public static void jumpAtLeast(LongSupplier nanos) {
         call("jumpAtLeast", nanos);

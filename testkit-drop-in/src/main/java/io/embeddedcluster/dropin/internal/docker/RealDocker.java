@@ -106,11 +106,13 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
     }
 
     DockerHttpClient.Response execute(DockerHttpClient.Request request) {
+        DockerWaits.begin();
         return Objects.requireNonNull(client.getHttpClient()).execute(request);
     }
 
     /** Testcontainers has not pulled an image that this module has offered. */
     void pull(ImageName image) {
+        DockerWaits.begin();
         try {
             var unusedPresent = client.inspectImageCmd(image.toString()).exec();
         } catch (NotFoundException isMissing) {

@@ -1,0 +1,31 @@
+package io.embeddedcluster.dropin.internal.docker;
+
+import io.embeddedcluster.internal.worker.SkippedTime;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Keeps the clock of a worker from jumping while Testcontainers waits for a real container, which needs real time. Threading: any thread. */
+final class DockerWaits {
+    private static final Set<Thread> CALLERS = new HashSet<>();
+
+    private DockerWaits() {}
+
+    /** Notes that this thread calls Docker. Its wait lasts until it has left the methods of the container. */
+    static void begin() {
+        if (SkippedTime.isOn()) {
+            synchronized (CALLERS) {
+                CALLERS.add(Thread.currentThread());
+            }
+            SkippedTime.keepRealTimeWhile(DockerWaits::exist);
+        }
+    }
+
+    private static boolean exist() {
+        synchronized (CALLERS) {
+            CALLERS.removeIf(caller -> Stream.of(caller.getStackTrace())
+                    .noneMatch(frame -> frame.getClassName().startsWith("org.testcontainers.containers.")));
+            return !CALLERS.isEmpty();
+        }
+    }
+}
