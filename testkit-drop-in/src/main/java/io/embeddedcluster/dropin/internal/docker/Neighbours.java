@@ -13,23 +13,25 @@ import java.util.stream.Stream;
 
 /** Learns from the ordinary tests which brokers no other container of their network needs. Threading: any thread. */
 final class Neighbours {
-    private final Map<String, ContainerSpec> inDocker = new HashMap<>();
+    private final Map<String, Container> inDocker = new HashMap<>();
     private final Set<String> moved = new TreeSet<>();
     private final Set<String> needed = new TreeSet<>();
+
+    private record Container(ImageName image, String network) {}
 
     /** Notes a broker that goes to Docker only because it has a network. */
     synchronized void hasMoved(ImageName broker) {
         moved.add(broker.repository());
     }
 
-    synchronized void add(String id, ContainerSpec created) {
-        for (ContainerSpec other : inDocker.values()) {
-            if (created.hasNetwork() && other.network().equals(created.network())) {
-                noteNeed(created.image(), other.image());
-                noteNeed(other.image(), created.image());
+    synchronized void add(String id, ImageName image, String network) {
+        for (Container other : inDocker.values()) {
+            if (other.network().equals(network)) {
+                noteNeed(image, other.image());
+                noteNeed(other.image(), image);
             }
         }
-        inDocker.put(id, created);
+        inDocker.put(id, new Container(image, network));
     }
 
     private void noteNeed(ImageName client, ImageName server) {
@@ -44,7 +46,7 @@ final class Neighbours {
 
     /** A test that connects or disconnects containers needs real containers. */
     synchronized void networkChanges() {
-        inDocker.values().forEach(spec -> needed.add(spec.image().repository()));
+        inDocker.values().forEach(each -> needed.add(each.image().repository()));
     }
 
     /** {@return the setting with which a worker serves the brokers that no container needs} */

@@ -30,7 +30,9 @@ final class RealContainers {
         ContainerSpec spec = new ContainerSpec(call.json());
         return Answer.with(docker.execute(call.request()), body -> {
             ports.put(idIn(body), new ShownPorts(docker, Optional.of(spec)));
-            neighbours.add(idIn(body), spec);
+            if (spec.hasNetwork()) {
+                neighbours.add(idIn(body), spec.image(), spec.network());
+            }
         });
     }
 

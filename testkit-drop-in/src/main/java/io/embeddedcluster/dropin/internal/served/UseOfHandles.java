@@ -11,6 +11,7 @@ public final class UseOfHandles {
     private static final int DEEPEST_PACKAGE = 16;
     private static final boolean IS_USED = Stream.of(
                     System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> !entry.isEmpty()) // JDK 25 would search the whole working folder
             .map(File::new)
             .filter(File::isDirectory)
             .anyMatch(folder -> hasCaller(folder, 0));

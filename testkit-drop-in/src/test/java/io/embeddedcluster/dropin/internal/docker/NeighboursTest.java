@@ -2,7 +2,6 @@ package io.embeddedcluster.dropin.internal.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,11 +11,7 @@ class NeighboursTest {
     private final Neighbours neighbours = new Neighbours();
 
     private void create(String image, String network) {
-        neighbours.add(
-                image,
-                new ContainerSpec(JsonParser.parseString(
-                                "{'Image':'%s','HostConfig':{'NetworkMode':'%s'}}".formatted(image, network))
-                        .getAsJsonObject()));
+        neighbours.add(image, ImageName.parse(image), network);
     }
 
     private void createKafka() {
