@@ -162,17 +162,18 @@ final class BugScenarios {
                 .once()
                 .answer(KafkaError.NOT_ENOUGH_REPLICAS);
         send(shop, "a hat");
-        stage.await(() -> requestsInFlight(shop) == 1);
+        stage.await(() -> sentRecords(shop) >= 2);
         send(shop, "a scarf");
-        stage.await(() -> requestsInFlight(shop) == 2);
+        stage.await(() -> sentRecords(shop) >= 3);
         cut.close();
         shop.flush();
         assertThat(refusal.timesFired()).isOne();
     }
 
-    private static double requestsInFlight(KafkaProducer<String, String> producer) {
+    /** Counts records, because the requests in flight include the requests for metadata and versions. */
+    private static double sentRecords(KafkaProducer<String, String> producer) {
         return producer.metrics().entrySet().stream()
-                .filter(metric -> metric.getKey().name().equals("requests-in-flight")
+                .filter(metric -> metric.getKey().name().equals("record-send-total")
                         && metric.getKey().group().equals("producer-metrics"))
                 .mapToDouble(metric -> (Double) metric.getValue().metricValue())
                 .sum();
