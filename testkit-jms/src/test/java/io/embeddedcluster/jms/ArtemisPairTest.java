@@ -127,7 +127,7 @@ class ArtemisPairTest {
     @Tag("comparison")
     void pairSurvivesTheKillOfAllNodes() {
         for (int round = 0; round < 4; round++) {
-            cluster.await().isRecovered();
+            awaitRecovery();
             load.awaitProgress();
             List<ClusterNode> nodes = new ArrayList<>(cluster.nodes());
             Collections.shuffle(nodes, random);
@@ -152,7 +152,7 @@ class ArtemisPairTest {
 
     private void repeat(Consumer<ClusterNode> fault) {
         for (int round = 0; round < ROUND_COUNT; round++) {
-            cluster.await().isRecovered();
+            awaitRecovery();
             load.awaitProgress();
 
             readJournal();
