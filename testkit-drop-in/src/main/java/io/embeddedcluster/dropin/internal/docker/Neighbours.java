@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Learns from the ordinary tests which brokers no other container of their network needs. Threading: any thread. */
 final class Neighbours {
@@ -55,13 +54,6 @@ final class Neighbours {
                 .filter(broker -> !needed.contains(broker))
                 .map(Settings::networkOf)
                 .toList();
-        return names.isEmpty()
-                ? Map.of()
-                : Map.of(
-                        ConfigurationParameters.DROP_IN_IGNORE,
-                        String.join(
-                                ",",
-                                Stream.concat(Settings.ignored().stream(), names.stream())
-                                        .toList()));
+        return names.isEmpty() ? Map.of() : Map.of(ConfigurationParameters.DROP_IN_IGNORE, Settings.ignoredWith(names));
     }
 }

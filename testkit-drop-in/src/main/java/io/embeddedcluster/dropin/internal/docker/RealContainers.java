@@ -38,7 +38,7 @@ final class RealContainers {
 
     /** Lets the workers serve a broker that has come here because of its network, unless another container needs it. */
     void offerToWorkers(ImageName broker) {
-        if (Settings.linksBrokers().orElseGet(Settings::isSwitchOn)) {
+        if (Settings.linksAllBrokers()) {
             neighbours.hasMoved(broker);
             WorkerProperties.differBy(neighbours::settingOfWorkers);
         }

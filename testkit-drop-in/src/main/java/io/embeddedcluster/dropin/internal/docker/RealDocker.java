@@ -27,7 +27,7 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
         static final Optional<RealDocker> FOUND = search();
 
         /** Testcontainers must get the same host for as long as its containers live. */
-        static final boolean RELAYS = Settings.linksBrokers().orElseGet(Settings::isSwitchOn);
+        static final boolean RELAYS = Settings.linksAllBrokers();
     }
 
     static Optional<RealDocker> find() {

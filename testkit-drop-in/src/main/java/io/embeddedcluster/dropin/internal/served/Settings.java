@@ -75,19 +75,22 @@ public final class Settings {
 
     /** {@return the setting, as {@code name=value}, that ignores some further parts} */
     public static String ignoring(Collection<String> names) {
-        return withMore(ConfigurationParameters.DROP_IN_IGNORE, names);
+        return ConfigurationParameters.DROP_IN_IGNORE + "=" + ignoredWith(names);
     }
 
     /** {@return the setting, as {@code name=value}, that leaves a further image to Docker} */
     public static String leavingToDocker(String image) {
-        return withMore(ConfigurationParameters.DROP_IN_DOCKER, List.of(image));
+        return ConfigurationParameters.DROP_IN_DOCKER + "="
+                + withMore(ConfigurationParameters.DROP_IN_DOCKER, List.of(image));
+    }
+
+    /** {@return the value of the setting that ignores some further parts} */
+    public static String ignoredWith(Collection<String> names) {
+        return withMore(ConfigurationParameters.DROP_IN_IGNORE, names);
     }
 
     private static String withMore(String setting, Collection<String> more) {
-        return setting + "="
-                + Stream.concat(list(setting).stream(), more.stream())
-                        .distinct()
-                        .collect(Collectors.joining(","));
+        return Stream.concat(list(setting).stream(), more.stream()).distinct().collect(Collectors.joining(","));
     }
 
     private static List<String> list(String setting) {
@@ -146,5 +149,10 @@ public final class Settings {
                 "testkit-drop-in does not fit this release of " + library + ": " + cause
                         + " (expected: a newer testkit, or " + SWITCH_OFF + ")",
                 cause);
+    }
+
+    /** {@return whether the brokers in Docker get their links in all tests of this build} */
+    public static boolean linksAllBrokers() {
+        return linksBrokers().orElseGet(Settings::isSwitchOn);
     }
 }

@@ -38,7 +38,7 @@ public final class SeveralFailures {
             return Optional.of(together(failures));
         }
         for (int index = 1; index < failures.size(); index++) {
-            TestDescriptor test = new FailedTest(context, "failure " + (index + 1));
+            TestDescriptor test = new FurtherFailure(context, "failure " + (index + 1));
             test.setParent(parent.get());
             listener.get().dynamicTestRegistered(test);
             listener.get().executionStarted(test);
@@ -69,8 +69,8 @@ public final class SeveralFailures {
     }
 
     /** A retry selects the failed tests by their ids. Jupiter would refuse an unknown id of its own, so this id names another engine. */
-    private static final class FailedTest extends AbstractTestDescriptor {
-        FailedTest(ExtensionContext testClass, String name) {
+    private static final class FurtherFailure extends AbstractTestDescriptor {
+        FurtherFailure(ExtensionContext testClass, String name) {
             super(
                     UniqueId.forEngine("embedded-cluster")
                             .append("class", testClass.getUniqueId())
