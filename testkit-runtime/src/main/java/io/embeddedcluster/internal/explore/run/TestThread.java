@@ -11,6 +11,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Watches the thread of a test with faults. It notes when the test leaves each of its lines, because a test can close its application for a long time after
@@ -32,11 +34,18 @@ final class TestThread implements AutoCloseable {
     private OptionalLong interruptNanos = OptionalLong.empty();
     private StackTraceElement[] place = {};
     private boolean isClosed;
+    private boolean isHeld;
+    private boolean staysInLine;
 
     /** Watches the present thread. */
     TestThread(Engine engine, BooleanSupplier mustEnd) {
-        stop = engine.repeat("watchdog", BETWEEN_LOOKS, () -> {
-            moveTo(lineOf(test.getStackTrace()));
+        this(round -> engine.repeat("watchdog", BETWEEN_LOOKS, round), mustEnd);
+    }
+
+    /** @param repetition repeats a task, and returns the function that ends this */
+    TestThread(UnaryOperator<Runnable> repetition, BooleanSupplier mustEnd) {
+        stop = repetition.apply(() -> {
+            look();
             if (mustEnd.getAsBoolean()) {
                 interrupt();
             }
@@ -47,6 +56,26 @@ final class TestThread implements AutoCloseable {
         return TestStack.testMethod(stack).stream()
                 .mapToInt(StackTraceElement::getLineNumber)
                 .findFirst();
+    }
+
+    /** Runs a task that keeps the test in its present line. One look at the stack is enough meanwhile, and each look stops the JVM. */
+    Duration hold(Supplier<Duration> task) {
+        setHeld(true);
+        try {
+            return task.get();
+        } finally {
+            setHeld(false);
+        }
+    }
+
+    private synchronized void setHeld(boolean held) {
+        isHeld = held;
+        staysInLine = false;
+    }
+
+    private synchronized void look() {
+        moveTo(staysInLine ? line : lineOf(test.getStackTrace()));
+        staysInLine = isHeld;
     }
 
     private synchronized void moveTo(OptionalInt next) {
