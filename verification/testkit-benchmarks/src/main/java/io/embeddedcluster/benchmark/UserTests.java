@@ -22,6 +22,10 @@ final class UserTests {
     /** Parts of the names of the long faults, of the pairs, and of a fault that only the release has by default. */
     private static final String ALL_BUT_SHORT = "long,outage-of-,pause-,server-late,very-,then,read-only";
 
+    /** Parts of the names of most short faults, and of the moments of reads and starts. A small plan remains. */
+    private static final String MOSTLY_SHORT =
+            "lose-,close-,end-session,kill-,late-,restart-,expel,add-,refuse,pause-,then,read-only,outbox,SELECT,IDLE,LOGIN,JOIN,METADATA";
+
     private final Path module;
     private final String newerClasses;
 
@@ -72,12 +76,7 @@ final class UserTests {
     }
 
     private List<Figure> outbox(Peer peer) throws IOException, InterruptedException {
-        Run run = run(
-                peer,
-                "outbox",
-                "--select-class=com.example.outbox.OutboxTest",
-                "-Dembeddedcluster.explore=true",
-                "-Dembeddedcluster.explore.except=" + ALL_BUT_SHORT);
+        Run run = exploreOutbox(peer, ALL_BUT_SHORT, Duration.ofMinutes(1));
         int caseCount = run.file().triedCaseCount();
         return List.of(
                 new Figure("short cases of an outbox service in the default minute", Unit.COUNT, caseCount),
@@ -88,7 +87,27 @@ final class UserTests {
                 new Figure(
                         "the ordinary test and this exploration",
                         Unit.SECONDS,
-                        (double) run.time().toMillis() / 1000));
+                        (double) run.time().toMillis() / 1000),
+                longFault(peer));
+    }
+
+    /** No setting chooses only the long faults, so this figure is the difference of two whole plans. */
+    private Figure longFault(Peer peer) throws IOException, InterruptedException {
+        Run with = exploreOutbox(peer, MOSTLY_SHORT, LIMIT);
+        Run without = exploreOutbox(peer, MOSTLY_SHORT + "," + ALL_BUT_SHORT, LIMIT);
+        Duration time = with.processorTimeOfCases().minus(without.processorTimeOfCases());
+        int caseCount = with.file().triedCaseCount() - without.file().triedCaseCount();
+        return new Figure("processor time per long fault", Unit.MILLIS, (double) time.toMillis() / caseCount);
+    }
+
+    private Run exploreOutbox(Peer peer, String except, Duration time) throws IOException, InterruptedException {
+        return run(
+                peer,
+                "outbox",
+                "--select-class=com.example.outbox.OutboxTest",
+                "-Dembeddedcluster.explore=true",
+                "-Dembeddedcluster.explore.seconds=" + time.toSeconds(),
+                "-Dembeddedcluster.explore.except=" + except);
     }
 
     private Run run(Peer peer, String application, String selector, String... options)
