@@ -52,10 +52,11 @@ class TutorialTest {
     void faultsOfKafkaAndOfTheDatabaseShowOneBug() throws ClassNotFoundException {
         Build build = Build.withSwitch(
                 Class.forName(Shipping.class.getName() + "Test"),
-                "request,close-,late-,outage,restart-,context,then,of topic,session,add-,IDLE,LOGIN");
+                "request,close-,late-,outage,restart-,context,then,PRODUCE,METADATA,session,add-,IDLE,LOGIN");
 
         assertThat(build.summary())
-                .containsPattern("violation.*: expel-member")
+                .containsPattern("violation.*: expel-member ")
+                .containsPattern("violation.*: expel-members ")
                 .containsPattern("violation.*: lose-answer");
         assertThat(build.failures).hasSize(1);
     }

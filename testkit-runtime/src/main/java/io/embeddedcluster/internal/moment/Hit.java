@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.Instance;
@@ -11,12 +12,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The occurrence at which a fault has come.
  *
  * @param story what has happened, in one sentence
- * @param line a sentence with the line of the application; only a worker knows it
+ * @param line of the application; only a worker knows it, and for a fault before all calls only after the first call
  * @param micros the time on the clock of the world
  * @param nanos the time as {@link System#nanoTime} has it
  * @param isOfTheTest whether the fault loses a write that the test method itself has made
@@ -25,7 +27,7 @@ public record Hit(
         FaultType faultType,
         Occurrence occurrence,
         String story,
-        Optional<String> line,
+        Supplier<Optional<CallLine>> line,
         long micros,
         long nanos,
         boolean isOfTheTest) {
@@ -40,11 +42,13 @@ public record Hit(
                         .replace(
                                 "{instance}",
                                 occurrence.instance().map(Instance::name).orElse(""));
+        RequestCallers callers = moments.callers();
+        Optional<CallLine> line = callers.lineOf(occurrence.request());
         return new Hit(
                 faultType,
                 occurrence,
                 story,
-                moments.callers().lineOf(occurrence.request()),
+                () -> line.or(callers::firstLine),
                 moments.members().get(0).engine().journal().nowMicros(),
                 System.nanoTime(),
                 faultType.traits().contains(FaultType.Trait.LOSES_SILENTLY)

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.CallWatch;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
@@ -67,7 +68,11 @@ public final class RequestCallers {
         return watch.map(CallWatch::code);
     }
 
-    Optional<String> lineOf(EdgeRequest request) {
+    Optional<CallLine> firstLine() {
+        return watch.flatMap(CallWatch::firstLine);
+    }
+
+    Optional<CallLine> lineOf(EdgeRequest request) {
         return watch.flatMap(known -> known.lineOf(request));
     }
 

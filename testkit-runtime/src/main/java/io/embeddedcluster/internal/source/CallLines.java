@@ -16,6 +16,7 @@ final class CallLines {
     private final Map<Set<String>, Optional<String>> byNames = new HashMap<>();
 
     private final Map<String, Optional<String>> byPort = new HashMap<>();
+    private Optional<String> first = Optional.empty();
     private Optional<String> last = Optional.empty();
 
     /** @param line empty if no line of the application makes this call */
@@ -23,16 +24,26 @@ final class CallLines {
         if (byNames.size() < MOST_KINDS || byNames.containsKey(names)) {
             byNames.merge(names, line, (known, now) -> known.equals(now) ? known : Optional.empty());
         }
-        last = line.or(() -> last);
+        note(line);
     }
 
     synchronized void write(String port, Optional<String> line) {
         byPort.put(port, line);
+        note(line);
+    }
+
+    private void note(Optional<String> line) {
+        first = first.or(() -> line);
         last = line.or(() -> last);
     }
 
-    /** {@return a sentence with the line that has made a request, or else with the line of the last call} */
-    synchronized Optional<String> sentence(EdgeRequest request) {
+    /** {@return the line for a fault that has come before all calls} */
+    synchronized Optional<CallLine> first() {
+        return first.map(line -> new CallLine(line, CallLine.Relation.AFTER_FAULT));
+    }
+
+    /** {@return the line that has made a request, or else the line of the last call} */
+    synchronized Optional<CallLine> of(EdgeRequest request) {
         Set<String> names = CallNotes.namesOf(request);
         List<Optional<String>> fitting = byNames.entrySet().stream()
                 .filter(each -> names.containsAll(each.getKey()))
@@ -45,10 +56,10 @@ final class CallLines {
                 : fitting.get(0).filter(any -> fitting.size() == 1);
         return own.filter(any -> !request.api().equals(EdgeRequest.MESSAGE))
                 .map(CallLines::hasMade)
-                .or(() -> last.map(line -> line + " made the last known call before the fault"));
+                .or(() -> last.map(line -> new CallLine(line, CallLine.Relation.BEFORE_FAULT)));
     }
 
-    static String hasMade(String line) {
-        return line + " made the call that met the fault";
+    static CallLine hasMade(String line) {
+        return new CallLine(line, CallLine.Relation.AT_FAULT);
     }
 }

@@ -60,11 +60,16 @@ public final class CallWatch implements AutoCloseable {
         lines.write(port, code.lineOfApplication(stack));
     }
 
-    /** {@return as {@link CallLines#sentence}} The application reports an effect on its own thread. */
-    public Optional<String> lineOf(EdgeRequest request) {
+    /** {@return as {@link CallLines#of}} The application reports an effect on its own thread. */
+    public Optional<CallLine> lineOf(EdgeRequest request) {
         Optional<String> ofEffect =
                 request.api().equals(FaultType.EFFECT) ? code.lineOfApplication(stack()) : Optional.empty();
-        return ofEffect.map(CallLines::hasMade).or(() -> lines.sentence(request));
+        return ofEffect.map(CallLines::hasMade).or(() -> lines.of(request));
+    }
+
+    /** {@return as {@link CallLines#first}} */
+    public Optional<CallLine> firstLine() {
+        return lines.first();
     }
 
     /** {@return the notes so far} */

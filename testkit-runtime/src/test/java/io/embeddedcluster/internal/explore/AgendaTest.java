@@ -34,7 +34,7 @@ class AgendaTest {
         return Optional.of(new RunReport(
                 RunRecord.passed(RunRecord.Faults.WERE_UNDONE, false, List.of()),
                 "",
-                "",
+                null,
                 List.of(note),
                 Duration.ZERO,
                 Duration.ZERO,

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.trial.Coverage;
 import io.embeddedcluster.internal.explore.trial.Dismissal;
 import io.embeddedcluster.internal.explore.trial.FailedTest;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.ArrayList;
@@ -22,12 +23,13 @@ import java.util.stream.Stream;
 /**
  * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
  *
- * @param line a sentence with the line of the application; can be empty
+ * @param line of the application
  * @param deaths of the threads of instances
  * @param code that injects the faults in a plain test
  * @param wasHeld whether the testkit has held the test
  */
-public record Find(FailedTest failed, FindKind kind, String line, List<String> deaths, String code, boolean wasHeld) {
+public record Find(
+        FailedTest failed, FindKind kind, Optional<CallLine> line, List<String> deaths, String code, boolean wasHeld) {
 
     private static final int MOST_CHARS = 300;
     private static final String TEST = "  Test   ";
@@ -60,9 +62,7 @@ public record Find(FailedTest failed, FindKind kind, String line, List<String> d
         List<String> facts = new ArrayList<>();
         facts.add(kind + "  " + harm.map(Difference::words).orElse(told.consequence()) + ".");
         facts.add("  Fault  " + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".");
-        if (!line.isEmpty()) {
-            facts.add("  Line   " + line + ".");
-        }
+        line.ifPresent(known -> facts.add("  Line   " + known.sentence() + "."));
         facts.add("  Then   " + cause.text() + ".");
         facts.add(TEST + place() + ofTest + ". " + times + "Found in " + when + ".");
         Cure.of(kind, failed).ifPresent(cure -> facts.add("  Cure   " + cure));

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.trial.Thrown;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
@@ -35,11 +36,10 @@ record ArmedFaults(List<ArmedFault> all, List<Fault> handles) {
     }
 
     /** {@return as {@link RunReport#line}} */
-    String lastLine() {
+    Optional<CallLine> lastLine() {
         return hits().stream()
                 .reduce((earlier, later) -> later)
-                .flatMap(Hit::line)
-                .orElse("");
+                .flatMap(hit -> hit.line().get());
     }
 
     RunRecord.Faults state() {

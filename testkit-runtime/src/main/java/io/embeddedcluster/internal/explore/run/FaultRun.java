@@ -397,7 +397,8 @@ public final class FaultRun extends Run {
                             record.differences().stream().map(Difference::toString))
                     .limit(faults.fired().isEmpty() ? 0 : MOST_NOTES)
                     .toList();
-            return new RunReport(record, signature, faults.lastLine(), notes, time, held.longestHold(), secondFaults());
+            return new RunReport(
+                    record, signature, faults.lastLine().orElse(null), notes, time, held.longestHold(), secondFaults());
         }
 
         private List<String> missingWork() {
@@ -453,7 +454,7 @@ public final class FaultRun extends Run {
                     new Find(
                             failed,
                             FindKind.of(runReport.record()),
-                            runReport.line().isEmpty() ? showing.line() : runReport.line(),
+                            faults.lastLine().or(() -> Optional.ofNullable(showing.line())),
                             deadThreads(),
                             code,
                             !held.longestHold().isZero()),

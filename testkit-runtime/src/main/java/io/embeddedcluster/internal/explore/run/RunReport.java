@@ -1,16 +1,19 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.explore.judge.RunRecord;
+import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.moment.LaterMoments;
+import io.embeddedcluster.internal.source.CallLine;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The record of a run with faults, and what the search needs beside it.
  *
  * @param signature equal for two failures that show one bug; empty if the test has passed
- * @param line a sentence with the line of the application at the last fault; can be empty
+ * @param line of the application at the last fault; null if it is not known
  * @param notes the dead threads and the differences, each as a part of a sentence
  * @param time of the test on the clock of its JVM, without the time that its waits have not counted, unless the fault is long
  * @param longestHold for which the thread of the test has stood still
@@ -19,7 +22,7 @@ import java.util.List;
 public record RunReport(
         RunRecord record,
         String signature,
-        String line,
+        @Nullable CallLine line,
         List<String> notes,
         Duration time,
         Duration longestHold,
@@ -28,9 +31,16 @@ public record RunReport(
 
     /** {@return texts of which two failures share one if they show one bug} Faults of two servers can lead one line of the application to the same harm. */
     public List<String> signatures() {
-        return line.isEmpty() || record.differences().isEmpty() || record.hasWorkLeft()
+        return line == null || record.differences().isEmpty() || record.hasWorkLeft()
                 ? List.of(signature)
                 : List.of(
-                        signature, record.symptom() + line.substring(0, line.indexOf(')') + 1) + record.differences());
+                        signature,
+                        record.symptom()
+                                + line.place()
+                                + record.differences().stream()
+                                        .map(Difference::harm)
+                                        .distinct()
+                                        .sorted()
+                                        .toList());
     }
 }

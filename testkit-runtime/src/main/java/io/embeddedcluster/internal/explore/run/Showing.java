@@ -5,8 +5,10 @@ import io.embeddedcluster.internal.explore.cause.Find;
 import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.source.CallLine;
 import java.io.Serializable;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A find that the judge has confirmed, and that one more run is to report.
@@ -22,7 +24,7 @@ public record Showing(
         Result result,
         Confirmation confirmation,
         String when,
-        String line,
+        @Nullable CallLine line,
         String hint,
         boolean failsTest,
         boolean isTooLong,
