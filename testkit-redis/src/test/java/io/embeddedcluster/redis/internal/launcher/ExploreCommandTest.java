@@ -38,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ExploreCommandTest {
 
+    /** The runs of a find count against the time of a command. With this time, only the plan ends an exploration. */
+    private static final List<String> WHOLE_PLAN = List.of("--seconds", "300");
+
     @TempDir
     private Path folder;
 
@@ -99,6 +102,7 @@ class ExploreCommandTest {
         List<String> words = new ArrayList<>(List.of("explore", "--single", "--results", folder.toString()));
         Stream.of("late", "outage", "restart", "loading", "then")
                 .forEach(name -> words.addAll(List.of("--except", name)));
+        words.addAll(WHOLE_PLAN);
         words.addAll(List.of(options));
         words.add("--");
         words.addAll(java(Program.class, request, manner));
@@ -160,8 +164,7 @@ class ExploreCommandTest {
         Stream.of("late", "outage", "restart", "loading", "then", "close", "request", "pause", "before", "unnoticed")
                 .forEach(name -> options.addAll(List.of("--except", name)));
 
-        // The runs of a find count against the time of a command, and this test needs its whole plan.
-        options.addAll(List.of("--seconds", "300"));
+        options.addAll(WHOLE_PLAN);
 
         Result result = program(options, java(Waiting.class));
 
