@@ -10,23 +10,24 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The block with which a build ends: what its explorations have judged, and which tests they have left out. */
 record ClosingLines(List<Summary> summaries) {
 
-    /** {@return one line with the sums, and one line for all tests with the same reason} */
+    /** {@return one line with the sums, one line for all tests with the same reason, and a hint if the time was too short} */
     List<String> lines() {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         summaries.forEach(summary -> summary.whyUnexplored()
                 .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new ArrayList<>())
                         .add(OverviewMarkup.name(summary))));
-        return Stream.concat(
-                        Stream.of(sums()),
-                        byReason.entrySet().stream()
-                                .map(each -> "Not explored: " + String.join(", ", each.getValue()) + ", because "
-                                        + each.getKey()))
-                .toList();
+        List<String> lines = new ArrayList<>(List.of(sums()));
+        byReason.forEach(
+                (reason, tests) -> lines.add("Not explored: " + String.join(", ", tests) + ", because " + reason));
+        if (count(Result.NOT_TRIED::equals) > 0 && count(Result::isFind) == 0) {
+            lines.add(
+                    "The untried cases can still show a bug. To try them, build again without \"clean\", or raise embeddedcluster.explore.seconds.");
+        }
+        return lines;
     }
 
     private String sums() {

@@ -32,4 +32,15 @@ Explored 2 of 5 tests in 10 s: 1 bug, in 2 of 3 judged cases. 1 case was not jud
 Not explored: ReportTest#sums, ReportTest#lists, because it fails.
 Not explored: MailTest#mails, because no case could be judged: failed, and no rule shows a bug (1).""");
     }
+
+    @Test
+    void greenBuildSaysHowToTryTheRest() {
+        assertThat(new ClosingLines(List.of(summary("shop.CartTest#adds", "", Result.PASSED, Result.NOT_TRIED)))
+                        .lines())
+                .last()
+                .asString()
+                .contains("build again", "embeddedcluster.explore.seconds");
+        assertThat(new ClosingLines(List.of(summary("shop.CartTest#adds", "", Result.PASSED))).lines())
+                .hasSize(1);
+    }
 }
