@@ -61,6 +61,21 @@ class TutorialTest {
         assertThat(build.failures).hasSize(1);
     }
 
+    /** The test waits in vain for the coat, so it never sends the hat. */
+    @Test
+    @Tag("comparison")
+    void inputThatTheTestHasNeverSentIsNotLost() throws ClassNotFoundException {
+        Build build = Build.withSwitch(
+                Class.forName(Shipping.class.getName() + "Test"),
+                "lose-,close-,late-,outage-of,restart-,context,then,of topic,of group,by client,session,IDLE,LOGIN");
+
+        assertThat(build.failures)
+                .singleElement()
+                .asString()
+                .contains("LOST  table shipments lacks \"coat\"")
+                .doesNotContain("topic orders lacks");
+    }
+
     @Test
     @Tag("slow")
     void regressionTestFailsBeforeTheCorrection() {

@@ -10,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Knows in a run with faults whether a fault may have hit the input of the test. An input is a message that the test sends, and that the application
@@ -71,9 +73,7 @@ public final class TestInput implements Moments.Listener, AutoCloseable {
      */
     public synchronized boolean mayHaveLostInput(List<Hit> hits, List<String> lacking) {
         List<Occurrence> input = sends.stream().filter(this::isInput).toList();
-        long handledCount = input.stream()
-                .filter(send -> send.side() == FaultType.Side.AFTER)
-                .count();
+        long handledCount = handledInputCount();
         if (input.isEmpty()
                 && withoutFaults.inputCount() > 0
                 && hits.stream().anyMatch(hit -> !hit.occurrence().isWork() || hit.lastsLong())) {
@@ -89,6 +89,29 @@ public final class TestInput implements Moments.Listener, AutoCloseable {
                         .filter(send -> send.member().adapter().hasServers())
                         .filter(send -> hits.stream().anyMatch(hit -> hit.mayHaveCutOff(send.request())))
                         .anyMatch(send -> lacking.stream().anyMatch(name -> mayLeadTo(send, name)));
+    }
+
+    private long handledInputCount() {
+        return sends.stream()
+                .filter(send -> isInput(send) && send.side() == FaultType.Side.AFTER)
+                .count();
+    }
+
+    /** {@return the topics and queues that only the test has sent to, if the test has ended before it has sent all its input} */
+    public synchronized Set<String> placesWithLessInput() {
+        Set<String> ofApplication = placesOf(send -> !isInput(send)).collect(Collectors.toSet());
+        return handledInputCount() < withoutFaults.inputCount()
+                ? placesOf(this::isInput)
+                        .filter(place -> !ofApplication.contains(place))
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    private Stream<String> placesOf(Predicate<Occurrence> isWanted) {
+        return sends.stream()
+                .filter(isWanted)
+                .flatMap(send -> send.subjects().stream())
+                .map(subject -> subject.kind() + " " + subject.name());
     }
 
     private static boolean mayLeadTo(Occurrence send, String name) {

@@ -29,7 +29,7 @@ final class CauseLine {
     private static final int MOST_FINDINGS = 2;
 
     private final FailedTest failed;
-    private final Optional<Difference> harm;
+    private final List<Difference> ofData;
     private final Optional<String> reason;
     private final List<String> deaths;
     private final String failure;
@@ -38,19 +38,15 @@ final class CauseLine {
     private final List<Step> steps;
 
     /**
-     * @param harm the difference that the first line of the find has
+     * @param ofData the differences of the data that the first line of the find lacks
      * @param reason what a check says about its message
      * @param deaths one sentence for each dead thread of an instance
      * @param failure the text with which the test has failed
      */
     CauseLine(
-            FailedTest failed,
-            Optional<Difference> harm,
-            Optional<String> reason,
-            List<String> deaths,
-            String failure) {
+            FailedTest failed, List<Difference> ofData, Optional<String> reason, List<String> deaths, String failure) {
         this.failed = failed;
-        this.harm = harm;
+        this.ofData = ofData;
         this.reason = reason;
         this.deaths = deaths;
         this.failure = failure;
@@ -92,12 +88,7 @@ final class CauseLine {
     private Stream<String> differences() {
         Optional<String> endOfWrites = firstHit().flatMap(this::ofInstance).flatMap(StepsAroundFault::endOfWrites);
         return Stream.of(
-                        only(
-                                reason.isEmpty(),
-                                failed.differences().stream()
-                                        .limit(MOST_FINDINGS)
-                                        .filter(each -> !harm.equals(Optional.of(each)))
-                                        .map(Difference::toString)),
+                        only(reason.isEmpty(), ofData.stream().map(Difference::toString)),
                         deaths.stream().limit(1),
                         only(reason.isEmpty(), findings()),
                         firstRefusal().stream(),

@@ -23,15 +23,23 @@ import java.util.stream.Stream;
 /**
  * Writes the report of a failure that the judge has confirmed. The world of the run must still be open.
  *
+ * @param differences of the data, without the input that the test has never sent
  * @param line of the application
  * @param deaths of the threads of instances
  * @param code that injects the faults in a plain test
  * @param wasHeld whether the testkit has held the test
  */
 public record Find(
-        FailedTest failed, FindKind kind, Optional<CallLine> line, List<String> deaths, String code, boolean wasHeld) {
+        FailedTest failed,
+        List<Difference> differences,
+        FindKind kind,
+        Optional<CallLine> line,
+        List<String> deaths,
+        String code,
+        boolean wasHeld) {
 
     private static final int MOST_CHARS = 300;
+    private static final int MOST_DIFFERENCES = 2;
     private static final String TEST = "  Test   ";
 
     /**
@@ -47,12 +55,15 @@ public record Find(
                 ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
                         + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
                 : "";
-        Optional<Difference> harm = failed.differences().stream()
+        Optional<Difference> harm = differences.stream()
                 .filter(each -> told.reason().isEmpty() && each.harm().name().equals(kind.name()))
                 .findFirst();
         CauseLine cause = new CauseLine(
                 failed,
-                harm,
+                differences.stream()
+                        .limit(MOST_DIFFERENCES)
+                        .filter(each -> !harm.equals(Optional.of(each)))
+                        .toList(),
                 told.reason(),
                 deaths.stream().map(Find::firstSentence).toList(),
                 words(failed.exception()));

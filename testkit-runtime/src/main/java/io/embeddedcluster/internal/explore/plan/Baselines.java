@@ -1,8 +1,6 @@
 package io.embeddedcluster.internal.explore.plan;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.explore.state.Difference;
-import io.embeddedcluster.internal.explore.state.State;
 import io.embeddedcluster.internal.explore.state.UsualState;
 import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.moment.Occurrence;
@@ -52,9 +50,9 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
                 || shared.stream().anyMatch(moment -> occurrence.hasWideName(moment.name()));
     }
 
-    /** {@return how a state differs from the states of both runs} */
-    public List<Difference> differences(State state) {
-        return new UsualState(both().flatMap(run -> run.states().stream()).toList()).differences(state);
+    /** {@return the states of both runs} */
+    public UsualState usualState() {
+        return new UsualState(both().flatMap(run -> run.states().stream()).toList());
     }
 
     /** {@return the kinds of work of which a run has done less, in the order of a run without faults} */

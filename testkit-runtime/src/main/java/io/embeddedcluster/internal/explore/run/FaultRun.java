@@ -18,6 +18,8 @@ import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Traces;
 import io.embeddedcluster.internal.explore.plan.Work;
 import io.embeddedcluster.internal.explore.state.Difference;
+import io.embeddedcluster.internal.explore.state.State;
+import io.embeddedcluster.internal.explore.state.UsualState;
 import io.embeddedcluster.internal.explore.trial.Dismissal;
 import io.embeddedcluster.internal.explore.trial.FailedTest;
 import io.embeddedcluster.internal.explore.trial.FailureTimes;
@@ -406,7 +408,7 @@ public final class FaultRun extends Run {
         }
 
         private List<Difference> differences() {
-            return baselines.differences(StateReader.read(world, log));
+            return baselines.usualState().differences(StateReader.read(world, log));
         }
 
         /** {@return the exception with which the run ends} */
@@ -439,7 +441,10 @@ public final class FaultRun extends Run {
                     ? held.endBefore(TestThread.lineOf(thrown.exception().getStackTrace())
                             .orElse(Integer.MAX_VALUE))
                     : HeldTest.End.UNHELD;
-            FailedTest failed = new FailedTest(trial, thrown, lastWait, times, missingWork(), traces, differences());
+            State state = StateReader.read(world, log);
+            UsualState usual = baselines.usualState();
+            FailedTest failed =
+                    new FailedTest(trial, thrown, lastWait, times, missingWork(), traces, usual.differences(state));
             // The confirming runs have known the callers better than the JVM of the test does.
             boolean hasHitInput = (showing == null || SkippedTime.seesCalls()) && failed.mayComeFrom(input);
             RunReport runReport = report(failed.record(faults.state(), hasHitInput, hasWorkedOn), failed.signature());
@@ -453,6 +458,7 @@ public final class FaultRun extends Run {
             AssertionError report = showing.report(
                     new Find(
                             failed,
+                            usual.differences(state, input.placesWithLessInput()),
                             FindKind.of(runReport.record()),
                             faults.lastLine().or(() -> Optional.ofNullable(showing.line())),
                             deadThreads(),

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -27,11 +28,17 @@ public record UsualState(List<State> samples) {
 
     /** {@return the first difference of each kind in each place, the most telling first} */
     public List<Difference> differences(State state) {
+        return differences(state, Set.of());
+    }
+
+    /** {@return the same, but without losses in the places that have got less input from the test} */
+    public List<Difference> differences(State state, Set<String> withLessInput) {
         boolean hasStores = state.hasStores() && samples.stream().allMatch(State::hasStores);
         UnaryOperator<String> naming =
                 Mask.of(samples.stream().map(sample -> sample.places().keySet()).toList());
         List<Map<String, Place>> usual =
                 samples.stream().map(sample -> places(sample, naming)).toList();
+        List<String> excused = withLessInput.stream().map(naming).toList();
         Map<String, Place> own = places(state, naming);
         Map<String, Place> all = new TreeMap<>(own);
         all.putAll(usual.get(0));
@@ -41,11 +48,12 @@ public record UsualState(List<State> samples) {
                     String name = place.getKey();
                     Place empty = new Place(place.getValue().kind(), 0, List.of(), 0);
                     return compare(
-                            name,
-                            own.getOrDefault(name, empty),
-                            usual.stream()
-                                    .map(sample -> sample.getOrDefault(name, empty))
-                                    .toList());
+                                    name,
+                                    own.getOrDefault(name, empty),
+                                    usual.stream()
+                                            .map(sample -> sample.getOrDefault(name, empty))
+                                            .toList())
+                            .filter(each -> each.harm() != Difference.Harm.LOST || !excused.contains(name));
                 })
                 .sorted(Comparator.comparing(Difference::harm))
                 .limit(MOST_DIFFERENCES)
