@@ -194,13 +194,13 @@ class WaitsUntilRestTest {
                 .contains("[\"mail\", \"mail\"]");
     }
 
-    /** The worker sends a mail, and notes this a second later. */
+    /** The worker sends a mail, and notes this after a pause. */
     abstract static class Mailing extends Shop {
-        final void startWorker() {
+        final void startWorker(Duration pause) {
             every(Duration.ofSeconds(1), client -> {
                 if (!client.sismember("mailed", "coat")) {
                     shipped.add("mail");
-                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                    LockSupport.parkNanos(pause.toNanos());
                     client.sadd("mailed", "coat");
                 }
             });
@@ -215,9 +215,11 @@ class WaitsUntilRestTest {
 
     static class LateWorkTestCase extends Mailing {
         @ExploreTest
-        void test() {
-            startWorker();
+        void test() throws InterruptedException {
+            startWorker(Duration.ofSeconds(4));
             awaitOneMail();
+            // On a busy machine, a test ends long after its result has come. The testkit cannot hold this call.
+            Thread.currentThread().join(1_000);
         }
     }
 
@@ -225,7 +227,7 @@ class WaitsUntilRestTest {
         @Test
         void test(World world, RedisCluster redis) {
             world.faults().at("SADD of key mailed").onCall(1).inject("lose-request");
-            startWorker();
+            startWorker(Duration.ofSeconds(1));
             redis.await().isAtRest();
             awaitOneMail();
         }

@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -59,7 +58,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     /** An occurrence after the end of the test method. */
-    private record Late(Occurrence occurrence, Duration delay) {}
+    private record Late(Occurrence occurrence, long nanos) {}
 
     private final Moments moments;
     private final List<Late> late = new ArrayList<>();
@@ -75,7 +74,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private final Set<String> lists = new LinkedHashSet<>();
     private Runnable removal = () -> {};
-    private OptionalLong endNanos = OptionalLong.empty();
+    private boolean hasTestEnded;
     private long stepCount;
 
     private MomentCounter(Moments moments) {
@@ -95,14 +94,14 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
-        stepCount += occurrence.side() == FaultType.Side.AFTER && endNanos.isEmpty() ? 1 : 0;
+        stepCount += occurrence.side() == FaultType.Side.AFTER && !hasTestEnded ? 1 : 0;
         if (stepCount > MOST_STEPS || late.size() == MOST_STEPS) {
             return Optional.empty();
         }
         wrongAddresses.add(occurrence);
 
-        if (endNanos.isPresent()) {
-            late.add(new Late(occurrence, Duration.ofNanos(System.nanoTime() - endNanos.getAsLong())));
+        if (hasTestEnded) {
+            late.add(new Late(occurrence, System.nanoTime()));
         } else {
             countAllNames(occurrence);
         }
@@ -117,7 +116,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     /** The test waits for the answer at present if the client is its own. */
     @Override
     public synchronized Optional<Verdict> besideWork(Occurrence occurrence) {
-        if (endNanos.isPresent()) {
+        if (hasTestEnded) {
             return Optional.empty();
         }
         boolean isFirst = !wide.containsKey(occurrence.wideName());
@@ -177,20 +176,23 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     /** From now on, an occurrence counts only after {@link #countLateWork}. */
     public synchronized void testHasEnded() {
-        endNanos = OptionalLong.of(System.nanoTime());
+        hasTestEnded = true;
     }
 
     /**
-     * Counts the work after the end of the test method, and returns how long it has lasted.
+     * Counts the work after the end of the test method, and returns the time until its end, or zero.
      *
      * @param background the kinds of steps that an idle application makes too
+     * @param sinceNanos the beginning of this time, as {@link System#nanoTime} has it
      */
-    public synchronized Duration countLateWork(Set<String> background) {
+    public synchronized Duration countLateWork(Set<String> background, long sinceNanos) {
         List<Late> work = late.stream()
                 .filter(each -> !background.containsAll(each.occurrence().stepNames()))
                 .toList();
         work.forEach(each -> countAllNames(each.occurrence()));
-        return work.isEmpty() ? Duration.ZERO : work.get(work.size() - 1).delay();
+        return work.isEmpty()
+                ? Duration.ZERO
+                : Duration.ofNanos(work.get(work.size() - 1).nanos() - sinceNanos);
     }
 
     /** Stops counting. */

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param lastWait the place of the last wait of the test; empty if the test does not wait
  * @param endsWork whether the application works in the last wait, and the test only looks afterwards
  * @param pauses the places whose waits run out also without faults
- * @param lateWork for how long the application still works after the test method
+ * @param lateWork from the beginning of the last wait to the end of the work that follows the test method; zero without such work
  */
 public record Hold(Scope scope, String lastWait, boolean endsWork, Set<String> pauses, Duration lateWork)
         implements Serializable {

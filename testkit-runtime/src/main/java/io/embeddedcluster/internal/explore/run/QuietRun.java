@@ -79,6 +79,7 @@ public final class QuietRun extends Run {
     private final boolean isBaseline;
     private transient @Nullable MomentCounter ofSetUp;
     private String lastWait = "";
+    private long lastWaitBeginNanos;
 
     private QuietRun(String name, String remark, String title, boolean isBaseline) {
         super(name);
@@ -192,7 +193,10 @@ public final class QuietRun extends Run {
     }
 
     private Duration noteWait(TestWait wait) {
-        lastWait = wait.kind() == TestWait.Kind.SHARED ? lastWait : wait.place();
+        if (wait.kind() != TestWait.Kind.SHARED && !wait.place().equals(lastWait)) {
+            lastWait = wait.place();
+            lastWaitBeginNanos = wait.beginNanos();
+        }
         return Duration.ZERO;
     }
 
@@ -230,8 +234,9 @@ public final class QuietRun extends Run {
         Set<String> background = SkippedTime.isOn() ? background(world, log, atRest) : null;
         List<State> states = background == null ? List.of(state) : List.of(state, StateReader.read(world, log));
         // Only a test that waits can judge late work.
-        Duration lateWork =
-                background == null || lastWait.isEmpty() ? Duration.ZERO : counter.countLateWork(background);
+        Duration lateWork = background == null || lastWait.isEmpty()
+                ? Duration.ZERO
+                : counter.countLateWork(background, lastWaitBeginNanos);
         MomentCounts counts = counter.counts();
         List<String> untriedLinks = world.members().stream()
                 .filter(member -> world.links().contains(member.cluster())
