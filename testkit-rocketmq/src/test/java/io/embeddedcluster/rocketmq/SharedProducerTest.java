@@ -17,10 +17,12 @@ import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** An exploration knows the sender of a message, although the test and the application share a producer. */
 @Timeout(300)
 @Tag("comparison")
+@Isolated("a cold client must load its classes within the 3 s of its first request")
 class SharedProducerTest {
 
     @Test
