@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import redis.clients.jedis.Jedis;
@@ -180,7 +181,10 @@ class WaitsUntilRestTest {
 
     @Test
     void faultAfterTheFirstSuccessIsFoundAlthoughAPlainTestWinsItsRace() {
-        assertThat(Explorations.failures(run(LateWorkTestCase.class, ONLY_LOST_REQUESTS)))
+        EngineExecutionResults results = run(LateWorkTestCase.class, ONLY_LOST_REQUESTS);
+
+        assertThat(Explorations.failures(results))
+                .as(summary(results))
                 .singleElement()
                 .asString()
                 .contains("just before SADD of key mailed", "world.await().isAtRest();");
@@ -215,8 +219,9 @@ class WaitsUntilRestTest {
 
     static class LateWorkTestCase extends Mailing {
         @ExploreTest
-        void test() throws InterruptedException {
-            startWorker(Duration.ofSeconds(4));
+        void test(RedisCluster redis) throws InterruptedException {
+            // On a busy machine, one run can be slower than the runs without faults.
+            startWorker(Duration.ofSeconds(redis.faults().active().isEmpty() ? 3 : 4));
             awaitOneMail();
             // On a busy machine, a test ends long after its result has come. The testkit cannot hold this call.
             Thread.currentThread().join(1_000);

@@ -32,6 +32,9 @@ interface Activity {
     /** Waits until the application has been at rest for this time. The rest before this call does not count. */
     void await(Duration time);
 
+    /** Waits like {@link #await}, but only until a fault has come. */
+    void awaitFault(Duration rest);
+
     /** Lets time pass. */
     void sleep(Duration time);
 }

@@ -120,7 +120,9 @@ public final class HeldTest {
                 || activity.progressCount() == progressAtLastHold) {
             return false;
         }
-        activity.await(hold.lateWork().plus(Rest.BRIEF));
+        // This run can be slower than the runs without faults. A test that polls comes back often, and has waited a
+        // whole rest by then.
+        activity.awaitFault(hold.lateWork().plus(progressAtLastHold < 0 ? rest : Rest.BRIEF));
         progressAtLastHold = activity.progressCount();
         return true;
     }

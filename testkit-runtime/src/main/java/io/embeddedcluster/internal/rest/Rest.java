@@ -140,12 +140,21 @@ public final class Rest implements Activity {
 
     @Override
     public void await(Duration time) {
+        awaitUnless(() -> false, time);
+    }
+
+    @Override
+    public void awaitFault(Duration rest) {
+        awaitUnless(() -> faultCount() > 0, rest);
+    }
+
+    private void awaitUnless(BooleanSupplier isNeedless, Duration time) {
         long beginNanos = nanos();
         boolean unusedHasRested = Polling.askEvery(
                 BETWEEN_LOOKS,
                 "the application is at rest",
                 LIMIT,
-                () -> hasRested(time, Math.max(beginNanos, beginOfRest(nanos()))),
+                () -> isNeedless.getAsBoolean() || hasRested(time, Math.max(beginNanos, beginOfRest(nanos()))),
                 Boolean::booleanValue);
     }
 

@@ -41,7 +41,11 @@ class HeldTestTest {
     void beforeAFaultOnlyTheFinalWaitLastsLonger() {
         assertThat(timeOut(EARLIER, Kind.SLEEP, 200)).hasMillis(200);
         assertThat(timeOut(LAST, Kind.SLEEP, 200)).isZero();
-        assertThat(test.uncounted()).hasMillis(1_500);
+        assertThat(test.uncounted()).hasMillis(7_200);
+
+        activity.writeCount++;
+        assertThat(timeOut(LAST, Kind.SLEEP, 200)).isZero();
+        assertThat(test.uncounted()).hasMillis(8_700);
     }
 
     @ParameterizedTest
@@ -149,6 +153,11 @@ class HeldTestTest {
         @Override
         public void await(Duration time) {
             sleep(time);
+        }
+
+        @Override
+        public void awaitFault(Duration rest) {
+            sleep(rest);
         }
 
         @Override
