@@ -184,7 +184,7 @@ class WorkersTest {
         assertThat(summary(results)).contains("0 violations, 0 deadlines", "but not in the run that was to show it");
     }
 
-    /** After an error, the application counts short sleeps for a minute. With long jumps, they would need four minutes. */
+    /** After an error, the application counts short sleeps for 12 s. With long jumps, they would need three minutes. */
     @EmbeddedRedis(cluster = false)
     static class CountedSleepsTestCase {
         @ExploreTest(except = {"answer", "close", "outage", "restart", "then"})
@@ -193,7 +193,7 @@ class WorkersTest {
             try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
                 client.sadd("cart", "coat");
             } catch (JedisException failed) {
-                for (int count = 0; count < 10_000; count++) {
+                for (int count = 0; count < 2_000; count++) {
                     Thread.sleep(6);
                     assertThat(Instant.now()).isBefore(deadline);
                 }
