@@ -12,13 +12,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The occurrence at which a fault has come.
  *
  * @param story what has happened, in one sentence
- * @param line of the application; only a worker knows it, and for a fault before all calls only after the first call
+ * @param line of the application; only a worker knows it
  * @param micros the time on the clock of the world
  * @param nanos the time as {@link System#nanoTime} has it
  * @param isOfTheTest whether the fault loses a write that the test method itself has made
@@ -27,7 +26,7 @@ public record Hit(
         FaultType faultType,
         Occurrence occurrence,
         String story,
-        Supplier<Optional<CallLine>> line,
+        Optional<CallLine> line,
         long micros,
         long nanos,
         boolean isOfTheTest) {
@@ -42,13 +41,12 @@ public record Hit(
                         .replace(
                                 "{instance}",
                                 occurrence.instance().map(Instance::name).orElse(""));
-        RequestCallers callers = moments.callers();
-        Optional<CallLine> line = callers.lineOf(occurrence.request());
+
         return new Hit(
                 faultType,
                 occurrence,
                 story,
-                () -> line.or(callers::firstLine),
+                moments.callers().lineOf(occurrence.request()),
                 moments.members().get(0).engine().journal().nowMicros(),
                 System.nanoTime(),
                 faultType.traits().contains(FaultType.Trait.LOSES_SILENTLY)

@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.effect.EffectWatcher;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.journal.Wakeups;
+import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.Instance;
@@ -114,6 +115,11 @@ public final class Moments implements AutoCloseable {
 
     RequestCallers callers() {
         return callers;
+    }
+
+    /** {@return the line of the first call of the application; only a worker knows it} */
+    public Optional<CallLine> firstCallLine() {
+        return callers().firstLine();
     }
 
     /** {@return the code of the test; empty for a command} */

@@ -99,12 +99,13 @@ public final class TestInput implements Moments.Listener, AutoCloseable {
 
     /** {@return the topics and queues that only the test has sent to, if the test has ended before it has sent all its input} */
     public synchronized Set<String> placesWithLessInput() {
+        if (handledInputCount() >= withoutFaults.inputCount()) {
+            return Set.of();
+        }
         Set<String> ofApplication = placesOf(send -> !isInput(send)).collect(Collectors.toSet());
-        return handledInputCount() < withoutFaults.inputCount()
-                ? placesOf(this::isInput)
-                        .filter(place -> !ofApplication.contains(place))
-                        .collect(Collectors.toSet())
-                : Set.of();
+        return placesOf(this::isInput)
+                .filter(place -> !ofApplication.contains(place))
+                .collect(Collectors.toSet());
     }
 
     private Stream<String> placesOf(Predicate<Occurrence> isWanted) {

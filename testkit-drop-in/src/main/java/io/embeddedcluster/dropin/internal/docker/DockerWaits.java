@@ -9,6 +9,10 @@ import java.util.stream.Stream;
 final class DockerWaits {
     private static final Set<Thread> CALLERS = new HashSet<>();
 
+    static {
+        SkippedTime.keepRealTimeWhile(DockerWaits::exist);
+    }
+
     private DockerWaits() {}
 
     /** Notes that this thread calls Docker. Its wait lasts until it has left the methods of the container. */
@@ -17,7 +21,6 @@ final class DockerWaits {
             synchronized (CALLERS) {
                 CALLERS.add(Thread.currentThread());
             }
-            SkippedTime.keepRealTimeWhile(DockerWaits::exist);
         }
     }
 

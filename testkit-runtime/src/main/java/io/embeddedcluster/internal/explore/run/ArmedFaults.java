@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.trial.Thrown;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -35,11 +36,11 @@ record ArmedFaults(List<ArmedFault> all, List<Fault> handles) {
         return fired().stream().flatMap(fault -> fault.hit().stream()).toList();
     }
 
-    /** {@return as {@link RunReport#line}} */
-    Optional<CallLine> lastLine() {
+    /** {@return as {@link RunReport#line}} A fault before all calls gets the line of the first call. */
+    Optional<CallLine> lastLine(Moments moments) {
         return hits().stream()
                 .reduce((earlier, later) -> later)
-                .flatMap(hit -> hit.line().get());
+                .flatMap(hit -> hit.line().or(moments::firstCallLine));
     }
 
     RunRecord.Faults state() {

@@ -400,7 +400,13 @@ public final class FaultRun extends Run {
                     .limit(faults.fired().isEmpty() ? 0 : MOST_NOTES)
                     .toList();
             return new RunReport(
-                    record, signature, faults.lastLine().orElse(null), notes, time, held.longestHold(), secondFaults());
+                    record,
+                    signature,
+                    faults.lastLine(world.moments()).orElse(null),
+                    notes,
+                    time,
+                    held.longestHold(),
+                    secondFaults());
         }
 
         private List<String> missingWork() {
@@ -460,7 +466,7 @@ public final class FaultRun extends Run {
                             failed,
                             usual.differences(state, input.placesWithLessInput()),
                             FindKind.of(runReport.record()),
-                            faults.lastLine().or(() -> Optional.ofNullable(showing.line())),
+                            Optional.ofNullable(runReport.line()).or(() -> Optional.ofNullable(showing.line())),
                             deadThreads(),
                             code,
                             !held.longestHold().isZero()),
