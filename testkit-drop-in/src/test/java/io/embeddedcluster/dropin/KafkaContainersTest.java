@@ -68,6 +68,10 @@ class KafkaContainersTest {
             Orders.requireServed(kafka, address);
             assertThatThrownBy(() -> kafka.execInContainer((alter + "log.retention.ms=1").split(" ", -1)))
                     .hasMessageContaining("a change of advertised.listeners");
+            assertThatThrownBy(() -> kafka.execInContainer(
+                            (alter.replace("9092", "9") + "advertised.listeners=[PLAINTEXT://" + address + "]")
+                                    .split(" ", -1)))
+                    .hasMessageContaining("--bootstrap-server localhost:9 (expected: a listener of the container)");
         }
     }
 

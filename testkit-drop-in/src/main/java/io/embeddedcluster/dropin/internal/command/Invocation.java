@@ -52,6 +52,14 @@ public record Invocation(List<String> arguments, String input, Inside inside) {
         return Optional.ofNullable(inside.addresses().get(Integer.valueOf(port)));
     }
 
+    /** {@return the {@link #server} for the first address of a value of {@code --bootstrap-server}} */
+    Optional<String> broker(String addresses) {
+        String first = addresses.replaceAll("^\\w+://|,.*", "");
+        return first.contains(":")
+                ? server(first.replaceFirst(":.*", ""), first.replaceFirst(".*:", ""))
+                : Optional.empty();
+    }
+
     static Socket connect(Optional<String> server) throws IOException {
         Socket socket = new Socket(
                 InetAddress.getAllByName("127.0.0.1")[0],

@@ -58,11 +58,8 @@ public final class KafkaTools {
     }
 
     private static Output run(String broker, Invocation call, Options options, Work work) {
-        String named = options.value(OF_SERVER).orElse("").replaceAll("^\\w+://|,.*", "");
-        if (!options.has("--zookeeper")
-                && !(named.contains(":")
-                        && call.server(named.replaceFirst(":.*", ""), named.replaceFirst(".*:", ""))
-                                .equals(Optional.of(broker)))) {
+        String named = options.value(OF_SERVER).orElse("");
+        if (!options.has("--zookeeper") && !call.broker(named).equals(Optional.of(broker))) {
             throw new IllegalArgumentException(
                     "--bootstrap-server " + named + " (expected: a listener of the container without TLS and login)");
         }

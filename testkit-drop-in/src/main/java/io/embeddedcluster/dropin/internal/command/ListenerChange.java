@@ -25,6 +25,11 @@ public final class ListenerChange {
                 throw new IllegalArgumentException(
                         "this action (expected: a change of advertised.listeners of broker " + brokerId + ")");
             }
+            String named = options.value("--bootstrap-server").orElse("");
+            if (call.broker(named).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--bootstrap-server " + named + " (expected: a listener of the container)");
+            }
             advertise.accept(config.group(1));
             return Output.of("Completed updating config for broker " + brokerId + ".\n");
         };
