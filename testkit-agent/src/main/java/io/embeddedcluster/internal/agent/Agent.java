@@ -175,13 +175,8 @@ public final class Agent {
      * @return a function that forgets the link
      */
     public static Runnable followAnswers(int port, boolean greets, BooleanSupplier expectsBytes) {
-        Endpoint.READERS.put(expectsBytes, port);
-        if (!greets) {
-            Endpoint.WITHOUT_GREETING.put(expectsBytes, port);
-        }
-        return () -> {
-            Endpoint.READERS.remove(expectsBytes);
-            Endpoint.WITHOUT_GREETING.remove(expectsBytes);
-        };
+        Endpoint.Reader reader = new Endpoint.Reader(port, greets, expectsBytes);
+        Endpoint.READERS.add(reader);
+        return () -> Endpoint.READERS.remove(reader);
     }
 }

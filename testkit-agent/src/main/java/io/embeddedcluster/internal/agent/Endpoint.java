@@ -33,11 +33,7 @@ final class Endpoint {
     /** The ports of the servers in other processes that no other JVM uses. */
     static final Set<Integer> OWN_SERVERS = ConcurrentHashMap.newKeySet();
 
-    /** For each link that reads the answers of its server: whether more bytes can come, and the port of this server. */
-    static final Map<BooleanSupplier, Integer> READERS = new ConcurrentHashMap<>();
-
-    /** The {@link #READERS} whose servers say nothing until their clients have spoken. */
-    static final Map<BooleanSupplier, Integer> WITHOUT_GREETING = new ConcurrentHashMap<>();
+    static final Set<Reader> READERS = ConcurrentHashMap.newKeySet();
 
     private static final Set<InetSocketAddress> OTHER_SERVERS = ConcurrentHashMap.newKeySet();
 
@@ -53,6 +49,13 @@ final class Endpoint {
     private volatile boolean isClosed;
     private volatile boolean isAnswerDue;
     private volatile long lastReadRealNanos = System.nanoTime() - REST_OF_ANSWER_NANOS;
+
+    /**
+     * A link that reads the answers of the server at a port.
+     *
+     * @param greets whether the server speaks before its client
+     */
+    record Reader(int port, boolean greets, BooleanSupplier expectsBytes) {}
 
     private Endpoint(FileDescriptor descriptor) {
         this.descriptor = descriptor;
@@ -129,13 +132,14 @@ final class Endpoint {
     /** All other clients of an own server wait in a blocking read, which stops the clock by itself. */
     private boolean hasWholeAnswer() {
         return OWN_SERVERS.contains(serverPort())
-                && READERS.containsValue(serverPort())
-                && READERS.keySet().stream().noneMatch(BooleanSupplier::getAsBoolean);
+                && READERS.stream().anyMatch(reader -> reader.port() == serverPort())
+                && READERS.stream().noneMatch(reader -> reader.expectsBytes().getAsBoolean());
     }
 
     /** A link connects at once, although a fault can hold the login of its client for minutes. */
     private boolean isUnusedByLink() {
-        return writtenBytes.get() == 0 && WITHOUT_GREETING.containsValue(serverPort());
+        return writtenBytes.get() == 0
+                && READERS.stream().anyMatch(reader -> reader.port() == serverPort() && !reader.greets());
     }
 
     /** The JDK closes the socket of a selector only at the next selection, and a client can sleep before this selection. */
