@@ -83,7 +83,7 @@ public record Find(
                         + failed.trial()
                                 .page()
                                 .map(page -> "\n  Page   " + page)
-                                .orElse("") + "\n",
+                                .orElse(""),
                 failed.exception());
         Causes.of(failed.exception()).forEach(Find::cutBelowTest);
         report.setStackTrace(stack());
