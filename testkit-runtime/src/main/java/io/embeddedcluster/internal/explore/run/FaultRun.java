@@ -246,7 +246,7 @@ public final class FaultRun extends Run {
                     world.members().get(0).engine(),
                     () -> world.moments().applications().stream().anyMatch(ApplicationEngine::hasLostProcess)
                             || elapsed().minus(held.uncounted()).compareTo(patience()) > 0);
-            waits = new TestWaits(world.moments(), wait -> watchdog.hold(() -> held.after(wait)));
+            waits = new TestWaits(world.moments(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
         }
 
         /** An application can be slow, so a find must come again after the long rests. Its further runs only exclude chance, and save this time. */

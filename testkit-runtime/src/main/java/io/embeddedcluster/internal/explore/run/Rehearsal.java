@@ -65,7 +65,7 @@ public final class Rehearsal extends Run {
         TestThread watchdog = new TestThread(
                 world.members().get(0).engine(),
                 () -> elapsed().minus(held.uncounted()).compareTo(limit()) > 0);
-        TestWaits waits = new TestWaits(world.moments(), wait -> watchdog.hold(() -> held.after(wait)));
+        TestWaits waits = new TestWaits(world.moments(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
         return new Execution() {
             @Override
             public JoinedWorld world() {

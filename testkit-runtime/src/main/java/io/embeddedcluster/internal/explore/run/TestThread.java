@@ -58,13 +58,21 @@ final class TestThread implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Runs a task that keeps the test in its present line. One look at the stack is enough meanwhile, and each look stops the JVM. */
-    Duration hold(Supplier<Duration> task) {
+    /** Runs a task that keeps the test in the line of a wait. One look at the stack is enough meanwhile, and each look stops the JVM. */
+    Duration hold(int lineOfWait, Supplier<Duration> task) {
+        advanceTo(lineOfWait);
         setHeld(true);
         try {
             return task.get();
         } finally {
             setHeld(false);
+        }
+    }
+
+    /** The looks can miss a short wait in the last round of a loop. The test would then seem to have failed one round earlier. */
+    private synchronized void advanceTo(int next) {
+        if (next > line.orElse(0) && leftNanos.containsKey(next)) {
+            moveTo(OptionalInt.of(next));
         }
     }
 

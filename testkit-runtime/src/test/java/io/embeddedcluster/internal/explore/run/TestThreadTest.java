@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -16,9 +17,9 @@ class TestThreadTest {
     void eachHoldCountsForItsOwnLine() {
         TestThread watchdog = new TestThread(this::repeatByHand, () -> false);
         Throwable beforeAll = new AssertionError();
-        holdForThreeLooks(watchdog);
+        hold(watchdog, 3);
         Throwable afterFirstHold = new AssertionError();
-        holdForThreeLooks(watchdog);
+        hold(watchdog, 3);
         Throwable afterSecondHold = new AssertionError();
         OptionalLong leftFirst = watchdog.timeOf(afterFirstHold);
         long beforeEndNanos = System.nanoTime();
@@ -31,14 +32,30 @@ class TestThreadTest {
                 .isNotNegative();
     }
 
+    @Test
+    void shortWaitInTheLastRoundOfALoopCounts() {
+        TestThread watchdog = new TestThread(this::repeatByHand, () -> false);
+        for (int lookCount : List.of(3, 0)) {
+            look.run();
+            hold(watchdog, lookCount);
+        }
+        Throwable failure = new AssertionError();
+        long beforeEndNanos = System.nanoTime();
+
+        watchdog.close();
+
+        assertThat(watchdog.timeOf(failure).orElseThrow() - beforeEndNanos).isNotNegative();
+    }
+
     private Runnable repeatByHand(Runnable round) {
         look = round;
         return () -> {};
     }
 
-    private void holdForThreeLooks(TestThread watchdog) {
-        Duration unusedTime = watchdog.hold(() -> {
-            Collections.nCopies(3, look).forEach(Runnable::run);
+    private void hold(TestThread watchdog, int lookCount) {
+        int line = TestThread.lineOf(Thread.currentThread().getStackTrace()).orElseThrow();
+        Duration unusedTime = watchdog.hold(line, () -> {
+            Collections.nCopies(lookCount, look).forEach(Runnable::run);
             return Duration.ZERO;
         });
     }
