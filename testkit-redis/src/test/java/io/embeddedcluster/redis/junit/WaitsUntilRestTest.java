@@ -12,6 +12,7 @@ import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -235,6 +236,43 @@ class WaitsUntilRestTest {
             startWorker(Duration.ofSeconds(1));
             redis.await().isAtRest();
             awaitOneMail();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, still undone at the test's deadline", "true, passed"})
+    void lateWorkOfTheLastRoundIsJudged(boolean isMended, String result) {
+        assertThat(summary(run(
+                        LoopTestCase.class,
+                        ONLY_WARN,
+                        ONLY_LOST_REQUESTS + ",SMEMBERS,wanted,coat",
+                        "mended=" + isMended)))
+                .contains("SADD of key hat\n  " + result + ": lose-request [1]");
+    }
+
+    static class LoopTestCase extends Configured {
+        @ExploreTest
+        void test() {
+            boolean isMended = Boolean.parseBoolean(parameter("mended"));
+            every(
+                    Duration.ofMillis(500),
+                    client -> client.smembers("wanted").forEach(order -> mail(client, order, isMended)));
+            for (String order : List.of("coat", "hat")) {
+                try (Jedis customer = connect()) {
+                    customer.sadd("wanted", order);
+                }
+                Awaitility.await().untilAsserted(() -> assertThat(shipped).containsOnlyOnce(order));
+            }
+        }
+
+        private void mail(Jedis client, String order, boolean isMended) {
+            if (!client.sismember(order, "mailed")) {
+                if (!isMended || !shipped.contains(order)) {
+                    shipped.add(order);
+                }
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                client.sadd(order, "mailed");
+            }
         }
     }
 

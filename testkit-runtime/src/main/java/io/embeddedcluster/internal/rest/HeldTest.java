@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * <ol>
  *   <li>After a fault, the thread stands still once in each of its waits.
  *   <li>A wait counts no time until the rest is {@linkplain Rest#FINAL final}.
- *   <li>Before a fault, the thread stands still in its final wait, so that a fault in late work comes before the test looks.
+ *   <li>Before a fault, the thread stands still in its final wait, or at the end of each round, so that a fault in late work comes before the test looks.
  * </ol>
  *
  * <p>Threading: the thread of the test; any thread can call {@link #uncounted}.
@@ -29,6 +29,9 @@ public final class HeldTest {
 
     /** Each look costs processor time. So a test that waits in vain pauses for one part in so many of the rest so far. */
     private static final int REST_PER_PAUSE = 16;
+
+    /** Each hold of a round costs processor time in each run, so a longer loop gets none. */
+    private static final int MOST_ROUNDS = 10;
 
     /** How the test has left a wait after a fault. */
     public enum End {
@@ -63,6 +66,8 @@ public final class HeldTest {
     private OptionalLong lastWaitNanos = OptionalLong.empty();
     private long progressAtLastHold = -1;
     private long writesAtRest = -1;
+    private boolean hasFurtherRound;
+    private int lateHoldCount;
 
     HeldTest(Activity activity, Hold hold, Duration rest, Duration finalRest, boolean isRehearsal) {
         this.activity = activity;
@@ -96,6 +101,8 @@ public final class HeldTest {
         if (lastWaitNanos.isEmpty() && wait.place().equals(hold.lastWait())) {
             lastWaitNanos = OptionalLong.of(wait.beginNanos());
         }
+        hasFurtherRound |=
+                wait.place().equals(hold.lastWait()) && writesAtRest >= 0 && activity.writeCount() > writesAtRest;
         long enteredNanos = activity.nanos();
         boolean isProlonged = awaitLateWork(wait);
         if (isRehearsal || activity.faultCount() > 0) {
@@ -114,16 +121,17 @@ public final class HeldTest {
     }
 
     private boolean awaitLateWork(TestWait wait) {
-        if (isRehearsal
-                || activity.faultCount() > 0
-                || !hold.isFinal(wait)
-                || activity.progressCount() == progressAtLastHold) {
+        boolean isPlace = isRehearsal
+                ? hold.endsRound(wait) && lateHoldCount <= MOST_ROUNDS
+                : hold.endsRound(wait) || hold.isFinal(wait);
+        if (!isPlace || activity.faultCount() > 0 || activity.progressCount() == progressAtLastHold) {
             return false;
         }
         // This run can be slower than the runs without faults. A test that polls comes back often, and has waited a
         // whole rest by then.
         activity.awaitFault(hold.lateWork().plus(progressAtLastHold < 0 ? rest : Rest.BRIEF));
         progressAtLastHold = activity.progressCount();
+        lateHoldCount++;
         return true;
     }
 
@@ -207,14 +215,20 @@ public final class HeldTest {
 
     /** {@return the hold with all that a rehearsal has shown} Call this method at the end of the test. */
     public Hold learned() {
+        return new Hold(hold.scope(), hold.lastWait(), roleOfLastWait(), Set.copyOf(ranOut), hold.lateWork());
+    }
+
+    private Hold.Role roleOfLastWait() {
         // An application that receives messages works on its own, even if it is faster than the test.
-        boolean worksInLastWait = activity.progressCount() > activity.writeCount()
-                || lastWaitNanos.stream().anyMatch(activity::hasWorkedSince);
-        return new Hold(
-                hold.scope(),
-                hold.lastWait(),
-                worksInLastWait && writesAtRest == activity.writeCount(),
-                Set.copyOf(ranOut),
-                hold.lateWork());
+        boolean receives = activity.progressCount() > activity.writeCount();
+        if (writesAtRest == activity.writeCount()
+                && (receives || lastWaitNanos.stream().anyMatch(activity::hasWorkedSince))) {
+            return Hold.Role.FINAL;
+        }
+        return hasFurtherRound
+                        && lateHoldCount <= MOST_ROUNDS
+                        && (receives || !hold.lateWork().isZero())
+                ? Hold.Role.END_OF_ROUND
+                : Hold.Role.OTHER;
     }
 }

@@ -8,15 +8,14 @@ import java.util.Set;
  * How the runs of one exploration hold their test. The runs without faults show what the test bears.
  *
  * @param lastWait the place of the last wait of the test; empty if the test does not wait
- * @param endsWork whether the application works in the last wait, and the test only looks afterwards
  * @param pauses the places whose waits run out also without faults
  * @param lateWork from the beginning of the last wait to the end of the work that follows the test method; zero without such work
  */
-public record Hold(Scope scope, String lastWait, boolean endsWork, Set<String> pauses, Duration lateWork)
+public record Hold(Scope scope, String lastWait, Role role, Set<String> pauses, Duration lateWork)
         implements Serializable {
 
     /** The test runs as it is. */
-    public static final Hold NONE = new Hold(Scope.NO_WAIT, "", false, Set.of(), Duration.ZERO);
+    public static final Hold NONE = new Hold(Scope.NO_WAIT, "", Role.OTHER, Set.of(), Duration.ZERO);
 
     /** The waits that last until rest. */
     public enum Scope {
@@ -25,14 +24,28 @@ public record Hold(Scope scope, String lastWait, boolean endsWork, Set<String> p
         NO_WAIT
     }
 
+    /** The purpose of the last wait. */
+    public enum Role {
+        /** The application works in this wait, and the test only looks afterwards. */
+        FINAL,
+        /** The application works in this wait, and the test comes back to it in the few rounds of a loop. */
+        END_OF_ROUND,
+        OTHER
+    }
+
     /** {@return the hold that a run without faults must try first} */
     public static Hold ofEachWait(String lastWait, Duration lateWork) {
-        return new Hold(Scope.EACH_WAIT, lastWait, false, Set.of(), lateWork);
+        return new Hold(Scope.EACH_WAIT, lastWait, Role.OTHER, Set.of(), lateWork);
     }
 
     /** {@return the hold for a test that does not bear this hold} */
     public Hold less() {
-        return scope == Scope.EACH_WAIT ? new Hold(Scope.LAST_WAIT, lastWait, endsWork, pauses, lateWork) : NONE;
+        return scope == Scope.EACH_WAIT ? new Hold(Scope.LAST_WAIT, lastWait, role, pauses, lateWork) : NONE;
+    }
+
+    /** {@return the same hold with another role of the last wait} */
+    public Hold with(Role other) {
+        return new Hold(scope, lastWait, other, pauses, lateWork);
     }
 
     boolean covers(TestWait wait) {
@@ -41,6 +54,10 @@ public record Hold(Scope scope, String lastWait, boolean endsWork, Set<String> p
     }
 
     boolean isFinal(TestWait wait) {
-        return endsWork && wait.place().equals(lastWait);
+        return role == Role.FINAL && wait.place().equals(lastWait);
+    }
+
+    boolean endsRound(TestWait wait) {
+        return role == Role.END_OF_ROUND && wait.place().equals(lastWait);
     }
 }

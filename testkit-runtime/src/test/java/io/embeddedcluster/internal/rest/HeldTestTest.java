@@ -18,7 +18,7 @@ class HeldTestTest {
     private static final int EARLIER = 3;
     private static final int LAST = 7;
     private static final Hold HOLD =
-            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, true, Set.of(), Duration.ofSeconds(1));
+            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, Hold.Role.FINAL, Set.of(), Duration.ofSeconds(1));
 
     private final GivenActivity activity = new GivenActivity();
     private HeldTest test = new HeldTest(activity, HOLD, REST, Rest.FINAL, false);
@@ -98,9 +98,39 @@ class HeldTestTest {
         activity.workNanos = activity.nanos;
 
         assertThat(test.learned().pauses()).containsExactly("line 3");
-        assertThat(test.learned().endsWork()).isTrue();
+        assertThat(test.learned().role()).isEqualTo(Hold.Role.FINAL);
         activity.writeCount++;
-        assertThat(test.learned().endsWork()).isFalse();
+        assertThat(test.learned().role()).isEqualTo(Hold.Role.OTHER);
+    }
+
+    /** {@return the time that the wait of the round counts} */
+    private Duration sendAndSleep() {
+        activity.writeCount++;
+        activity.workNanos = activity.nanos;
+        return timeOut(LAST, Kind.SLEEP, 200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OTHER, 2, END_OF_ROUND", "END_OF_ROUND, 10, END_OF_ROUND", "END_OF_ROUND, 11, OTHER"})
+    void rehearsalLearnsAShortLoop(Hold.Role tried, int roundCount, Hold.Role learned) {
+        test = new HeldTest(activity, HOLD.with(tried), REST, Rest.FINAL, true);
+
+        IntStream.range(0, roundCount).forEach(any -> sendAndSleep());
+
+        assertThat(test.learned().role()).isEqualTo(learned);
+    }
+
+    @Test
+    void eachRoundWaitsForLateWorkButIsNoEvidence() {
+        test = new HeldTest(activity, HOLD.with(Hold.Role.END_OF_ROUND), REST, Rest.FINAL, false);
+
+        assertThat(sendAndSleep()).isZero();
+        assertThat(sendAndSleep()).isZero();
+        assertThat(timeOut(LAST, Kind.SLEEP, 200)).hasMillis(200);
+
+        activity.faultCount = 1;
+        assertThat(sendAndSleep()).isZero();
+        assertThat(test.endBefore(LAST)).isEqualTo(End.OTHER);
     }
 
     private static final class GivenActivity implements Activity {

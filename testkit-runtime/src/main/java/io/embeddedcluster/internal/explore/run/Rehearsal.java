@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A run without faults that holds the test as if a fault had come. A test that must see a state in between fails in this run. */
@@ -34,14 +35,25 @@ public final class Rehearsal extends Run {
     /** {@return the widest hold with which the test passes} The runner must skip time. */
     public static Hold findHold(Runs runs, Runner runner, Baselines baselines) {
         Hold hold = (baselines.second().hold().lastWait().isEmpty() ? baselines.first() : baselines.second()).hold();
+        Function<Hold, Optional<Hold>> rehearse =
+                tried -> runs.execute(runner, new Rehearsal(baselines.with(tried), Duration.ZERO))
+                        .hold();
         for (; !hold.lastWait().isEmpty(); hold = hold.less()) {
-            Optional<Hold> borne = runs.execute(runner, new Rehearsal(baselines.with(hold), Duration.ZERO))
-                    .hold();
+            Optional<Hold> borne = rehearse.apply(hold);
             if (borne.isPresent()) {
-                return borne.get();
+                return withBorneRounds(borne.get(), rehearse);
             }
         }
         return hold;
+    }
+
+    /** The run that shows a loop has held only its first round. So a further run holds each round. */
+    private static Hold withBorneRounds(Hold hold, Function<Hold, Optional<Hold>> rehearse) {
+        boolean isBorne = hold.role() != Hold.Role.END_OF_ROUND
+                || rehearse.apply(hold)
+                        .filter(again -> again.role() != Hold.Role.OTHER)
+                        .isPresent();
+        return isBorne ? hold : hold.with(Hold.Role.OTHER);
     }
 
     @Override
