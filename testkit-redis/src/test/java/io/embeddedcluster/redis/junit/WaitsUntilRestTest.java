@@ -277,6 +277,37 @@ class WaitsUntilRestTest {
     }
 
     @Test
+    void roundsThatNeverBeganAreNoLoss() {
+        assertThat(summary(run(EarlyEndTestCase.class, ONLY_WARN, ONLY_LOST_REQUESTS + ",RPUSH,LRANGE,coat,scarf")))
+                .contains("Find: DOUBLED  key mails has \"hat\" twice")
+                .doesNotContain("(lost)");
+    }
+
+    static class EarlyEndTestCase extends Shop {
+        @ExploreTest
+        void test() {
+            every(
+                    Duration.ofMillis(500),
+                    client -> client.lrange("wanted", 0, -1).forEach(order -> mail(client, order)));
+            try (Jedis customer = connect()) {
+                for (String order : ORDERS) {
+                    customer.rpush("wanted", order);
+                    Awaitility.await().untilAsserted(() -> assertThat(shipped).containsOnlyOnce(order));
+                }
+            }
+        }
+
+        private void mail(Jedis client, String order) {
+            if (!client.sismember(order, "mailed")) {
+                client.rpush("mails", order);
+                shipped.add(order);
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                client.sadd(order, "mailed");
+            }
+        }
+    }
+
+    @Test
     void testThatNeedsAStateInBetweenIsHeldLess() {
         assertThat(summary(run(InBetweenTestCase.class, ONLY_LOST_REQUESTS)))
                 .contains(

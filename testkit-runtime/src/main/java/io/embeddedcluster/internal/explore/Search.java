@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.explore;
 import io.embeddedcluster.internal.explore.cause.Find;
 import io.embeddedcluster.internal.explore.judge.Confirmation;
 import io.embeddedcluster.internal.explore.judge.Controls;
-import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
@@ -293,20 +292,13 @@ final class Search {
             if (!confirmation.suspicion().isFind()) {
                 return confirm();
             }
-            if (exploration
-                    .spec()
-                    .accepted()
-                    .has(exploration.spec().test(), planned, FindKind.of(runReport.record()))) {
+            if (exploration.spec().accepted().has(exploration.spec().test(), planned, runReport.kind())) {
                 return ending(Result.ACCEPTED);
             }
             Result suspicion = confirmation.suspicion();
             OtherTests others = exploration.suite().others();
             OtherTests.Bug bug = new OtherTests.Bug(
-                    exploration.spec().test(),
-                    planned,
-                    suspicion.category(),
-                    FindKind.of(runReport.record()),
-                    runReport.signature());
+                    exploration.spec().test(), planned, suspicion.category(), runReport.kind(), runReport.signature());
             others.finderOf(bug)
                     .filter(any -> signatures.putIfAbsent(bug.signature(), suspicion.again()) == null)
                     .ifPresent(test -> remark("The case " + planned.name() + " fails like a find of " + test + "."));
@@ -413,7 +405,7 @@ final class Search {
                     confirmation,
                     when,
                     runReport.line(),
-                    spec.accepted().hint(spec.test(), planned, FindKind.of(runReport.record())),
+                    spec.accepted().hint(spec.test(), planned, runReport.kind()),
                     failsTest,
                     isTooLong,
                     album.withoutFaults());

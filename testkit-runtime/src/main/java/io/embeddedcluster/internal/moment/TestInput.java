@@ -6,11 +6,14 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,6 +109,25 @@ public final class TestInput implements Moments.Listener, AutoCloseable {
         return placesOf(this::isInput)
                 .filter(place -> !ofApplication.contains(place))
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the function that reduces a number of a whole loop to the rounds that have begun. Each round begins with a send like the first send,
+     * also if the test sends through the application.
+     *
+     * @param usualCount of a kind of step without faults
+     */
+    public synchronized LongUnaryOperator shareOfRounds(ToLongFunction<String> usualCount) {
+        List<String> kinds = sends.stream()
+                .filter(send -> send.side() == FaultType.Side.BEFORE)
+                .flatMap(send -> send.stepNames().stream())
+                .toList();
+        if (kinds.isEmpty()) {
+            return LongUnaryOperator.identity();
+        }
+        long begun = Collections.frequency(kinds, kinds.get(0));
+        long all = Math.max(begun, usualCount.applyAsLong(kinds.get(0)));
+        return count -> count * begun / all;
     }
 
     private Stream<String> placesOf(Predicate<Occurrence> isWanted) {

@@ -2,10 +2,12 @@ package io.embeddedcluster.internal.rest;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -59,6 +61,8 @@ public final class HeldTest {
     private final Set<Visit> held = new HashSet<>();
     private final Set<String> ranOut = new HashSet<>();
     private final NavigableMap<Integer, Left> byLine = new TreeMap<>();
+    private final Map<String, Long> writesAtHolds = new HashMap<>();
+    private final Map<String, Integer> linesInLoops = new HashMap<>();
     private volatile Duration uncounted = Duration.ZERO;
     private Duration longestHold = Duration.ZERO;
     private String lastPlace = "";
@@ -66,7 +70,6 @@ public final class HeldTest {
     private OptionalLong lastWaitNanos = OptionalLong.empty();
     private long progressAtLastHold = -1;
     private long writesAtRest = -1;
-    private boolean hasFurtherRound;
     private int lateHoldCount;
 
     HeldTest(Activity activity, Hold hold, Duration rest, Duration finalRest, boolean isRehearsal) {
@@ -101,8 +104,9 @@ public final class HeldTest {
         if (lastWaitNanos.isEmpty() && wait.place().equals(hold.lastWait())) {
             lastWaitNanos = OptionalLong.of(wait.beginNanos());
         }
-        hasFurtherRound |=
-                wait.place().equals(hold.lastWait()) && writesAtRest >= 0 && activity.writeCount() > writesAtRest;
+        if (activity.writeCount() > writesAtHolds.getOrDefault(wait.place(), Long.MAX_VALUE)) {
+            linesInLoops.put(wait.place(), wait.line());
+        }
         long enteredNanos = activity.nanos();
         boolean isProlonged = awaitLateWork(wait);
         if (isRehearsal || activity.faultCount() > 0) {
@@ -150,6 +154,7 @@ public final class HeldTest {
                 activity.await(rest);
             }
             held.add(new Visit(wait.place(), activity.faultCount()));
+            writesAtHolds.put(wait.place(), activity.writeCount());
             writesAtRest = wait.place().equals(hold.lastWait()) ? activity.writeCount() : -1;
         }
         return isDue;
@@ -215,7 +220,12 @@ public final class HeldTest {
 
     /** {@return the hold with all that a rehearsal has shown} Call this method at the end of the test. */
     public Hold learned() {
-        return new Hold(hold.scope(), hold.lastWait(), roleOfLastWait(), Set.copyOf(ranOut), hold.lateWork());
+        int lineAfterLoops = linesInLoops.values().stream()
+                .max(Integer::compare)
+                .map(line -> Objects.requireNonNullElse(byLine.higherKey(line), Integer.MAX_VALUE))
+                .orElse(0);
+        return new Hold(
+                hold.scope(), hold.lastWait(), roleOfLastWait(), Set.copyOf(ranOut), hold.lateWork(), lineAfterLoops);
     }
 
     private Hold.Role roleOfLastWait() {
@@ -225,7 +235,7 @@ public final class HeldTest {
                 && (receives || lastWaitNanos.stream().anyMatch(activity::hasWorkedSince))) {
             return Hold.Role.FINAL;
         }
-        return hasFurtherRound
+        return linesInLoops.containsKey(hold.lastWait())
                         && lateHoldCount <= MOST_ROUNDS
                         && (receives || !hold.lateWork().isZero())
                 ? Hold.Role.END_OF_ROUND

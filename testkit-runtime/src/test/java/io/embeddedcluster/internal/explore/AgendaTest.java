@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.plan.Case;
@@ -33,6 +34,7 @@ class AgendaTest {
     private static Optional<RunReport> run(String note, LaterMoments.SecondFault... seconds) {
         return Optional.of(new RunReport(
                 RunRecord.passed(RunRecord.Faults.WERE_UNDONE, false, List.of()),
+                FindKind.WRONG,
                 "",
                 null,
                 List.of(note),

@@ -18,7 +18,7 @@ class HeldTestTest {
     private static final int EARLIER = 3;
     private static final int LAST = 7;
     private static final Hold HOLD =
-            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, Hold.Role.FINAL, Set.of(), Duration.ofSeconds(1));
+            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, Hold.Role.FINAL, Set.of(), Duration.ofSeconds(1), 0);
 
     private final GivenActivity activity = new GivenActivity();
     private HeldTest test = new HeldTest(activity, HOLD, REST, Rest.FINAL, false);
@@ -118,6 +118,18 @@ class HeldTestTest {
         IntStream.range(0, roundCount).forEach(any -> sendAndSleep());
 
         assertThat(test.learned().role()).isEqualTo(learned);
+    }
+
+    @Test
+    void rehearsalLearnsWhereALoopHasEnded() {
+        test = new HeldTest(activity, HOLD.with(Hold.Role.OTHER), REST, Rest.FINAL, true);
+
+        sendAndSleep();
+        assertThat(test.learned().lineAfterLoops()).isZero();
+        sendAndSleep();
+        assertThat(test.learned().lineAfterLoops()).isEqualTo(Integer.MAX_VALUE);
+        timeOut(LAST + 2, Kind.SLEEP, 200);
+        assertThat(test.learned().lineAfterLoops()).isEqualTo(LAST + 2);
     }
 
     @Test

@@ -57,6 +57,11 @@ public record RunRecord(
         return new RunRecord(faults, Ending.PASSED, "", false, false, hasWorkLeft, List.of(), differences);
     }
 
+    /** {@return the same run, compared with other expectations} */
+    public RunRecord with(boolean lacksWork, List<Difference> others) {
+        return new RunRecord(faults, ending, symptom, hasHitTest, wasEarly, lacksWork, findings, others);
+    }
+
     /** {@return whether the test and the checks have passed} */
     public boolean hasPassed() {
         return ending == Ending.PASSED;

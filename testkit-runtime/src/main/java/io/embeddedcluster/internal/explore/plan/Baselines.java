@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -57,8 +58,13 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
 
     /** {@return the kinds of work of which a run has done less, in the order of a run without faults} */
     public List<String> missingWork(Work work) {
+        return missingWork(work, LongUnaryOperator.identity());
+    }
+
+    /** {@return the same, if only a share of each number is due} */
+    public List<String> missingWork(Work work, LongUnaryOperator share) {
         return second.atEnd().due().keySet().stream()
-                .filter(kind -> !isBackground(kind) && work.count(kind) < dueCount(kind))
+                .filter(kind -> !isBackground(kind) && work.count(kind) < share.applyAsLong(dueCount(kind)))
                 .toList();
     }
 

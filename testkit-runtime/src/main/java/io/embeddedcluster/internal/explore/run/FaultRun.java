@@ -163,7 +163,6 @@ public final class FaultRun extends Run {
     @Override
     void endSetUp() {
         if (early != null && !outcome().hasBegun()) {
-
             if (!early.faults().fired().isEmpty()) {
                 end(Outcome.START_FAILED);
             }
@@ -237,7 +236,6 @@ public final class FaultRun extends Run {
             clock = isFirst
                     ? CoarseClock.ofSearch(this::idleTimeAfterFaults, rest::quiet)
                     : new CoarseClock(showing == null ? this::idleTimeAfterFaults : () -> Duration.ZERO, rest::quiet);
-
             if (rest.faultCount() > 0) {
                 rest.await(Rest.usual(world.moments()));
             }
@@ -312,8 +310,9 @@ public final class FaultRun extends Run {
                 if (thrown.isPresent()) {
                     throw fail(thrown.get());
                 }
-                end(Outcome.withFaults(
-                        report(RunRecord.passed(faults.state(), !missingWork().isEmpty(), differences()), ""), ""));
+                RunRecord record =
+                        RunRecord.passed(faults.state(), !missingWork().isEmpty(), differences());
+                end(Outcome.withFaults(report(record, record, ""), ""));
             } finally {
                 armed.forEach(fault -> fault.keepEffects(false));
                 if ((earlier == null || showing != null)
@@ -393,14 +392,15 @@ public final class FaultRun extends Run {
             }
         }
 
-        private RunReport report(RunRecord record, String signature) {
+        private RunReport report(RunRecord record, RunRecord shown, String signature) {
             List<String> notes = Stream.concat(
                             deadThreads().stream().limit(1),
-                            record.differences().stream().map(Difference::toString))
+                            shown.differences().stream().map(Difference::toString))
                     .limit(faults.fired().isEmpty() ? 0 : MOST_NOTES)
                     .toList();
             return new RunReport(
                     record,
+                    FindKind.of(shown),
                     signature,
                     faults.lastLine(world.moments()).orElse(null),
                     notes,
@@ -443,18 +443,17 @@ public final class FaultRun extends Run {
                             > baselines.least(run -> run.traces().givenUpCount())) {
                 return withoutResult(Result.SHORT_TIMERS.words());
             }
-            HeldTest.End lastWait = SkippedTime.isOn()
-                    ? held.endBefore(TestThread.lineOf(thrown.exception().getStackTrace())
-                            .orElse(Integer.MAX_VALUE))
-                    : HeldTest.End.UNHELD;
+            HeldTest.End lastWait = SkippedTime.isOn() ? held.endBefore(thrown.line()) : HeldTest.End.UNHELD;
             State state = StateReader.read(world, log);
             UsualState usual = baselines.usualState();
             FailedTest failed =
                     new FailedTest(trial, thrown, lastWait, times, missingWork(), traces, usual.differences(state));
             // The confirming runs have known the callers better than the JVM of the test does.
             boolean hasHitInput = (showing == null || SkippedTime.seesCalls()) && failed.mayComeFrom(input);
-            RunReport runReport = report(failed.record(faults.state(), hasHitInput, hasWorkedOn), failed.signature());
-            if (showing == null || !showing.confirmation().failsAlike(runReport.record())) {
+            RunRecord record = failed.record(faults.state(), hasHitInput, hasWorkedOn);
+            RunRecord shown = failed.withoutUnaskedWork(record, state, input);
+            RunReport runReport = report(record, shown, failed.signature());
+            if (showing == null || !showing.confirmation().failsAlike(record)) {
                 end(Outcome.withFaults(runReport, text));
                 return new Dismissal("this failure counts only if further runs confirm it: " + text);
             }
@@ -464,8 +463,8 @@ public final class FaultRun extends Run {
             AssertionError report = showing.report(
                     new Find(
                             failed,
-                            usual.differences(state, input.placesWithLessInput()),
-                            FindKind.of(runReport.record()),
+                            shown.differences(),
+                            runReport.kind(),
                             Optional.ofNullable(runReport.line()).or(() -> Optional.ofNullable(showing.line())),
                             deadThreads(),
                             code,

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run;
 
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.state.Difference;
 import io.embeddedcluster.internal.moment.LaterMoments;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The record of a run with faults, and what the search needs beside it.
  *
+ * @param kind of the find, if the run shows a bug
  * @param signature equal for two failures that show one bug; empty if the test has passed
  * @param line of the application at the last fault; null if it is not known
  * @param notes the dead threads and the differences, each as a part of a sentence
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunReport(
         RunRecord record,
+        FindKind kind,
         String signature,
         @Nullable CallLine line,
         List<String> notes,

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,11 +29,16 @@ public record UsualState(List<State> samples) {
 
     /** {@return the first difference of each kind in each place, the most telling first} */
     public List<Difference> differences(State state) {
-        return differences(state, Set.of());
+        return differences(state, Set.of(), LongUnaryOperator.identity());
     }
 
-    /** {@return the same, but without losses in the places that have got less input from the test} */
-    public List<Difference> differences(State state, Set<String> withLessInput) {
+    /**
+     * Returns the same for a test that has ended early.
+     *
+     * @param withLessInput the places whose losses do not count
+     * @param share for a number of values without faults, how many values the test has asked for in this run
+     */
+    public List<Difference> differences(State state, Set<String> withLessInput, LongUnaryOperator share) {
         boolean hasStores = state.hasStores() && samples.stream().allMatch(State::hasStores);
         UnaryOperator<String> naming =
                 Mask.of(samples.stream().map(sample -> sample.places().keySet()).toList());
@@ -52,7 +58,8 @@ public record UsualState(List<State> samples) {
                                     own.getOrDefault(name, empty),
                                     usual.stream()
                                             .map(sample -> sample.getOrDefault(name, empty))
-                                            .toList())
+                                            .toList(),
+                                    share)
                             .filter(each -> each.harm() != Difference.Harm.LOST || !excused.contains(name));
                 })
                 .sorted(Comparator.comparing(Difference::harm))
@@ -65,7 +72,7 @@ public record UsualState(List<State> samples) {
                 .collect(Collectors.toMap(place -> naming.apply(place.getKey()), Map.Entry::getValue, Place::plus));
     }
 
-    private static Stream<Difference> compare(String name, Place own, List<Place> usual) {
+    private static Stream<Difference> compare(String name, Place own, List<Place> usual, LongUnaryOperator share) {
         long usualCount = usual.get(0).count();
         if (usual.stream().anyMatch(place -> place.count() != usualCount)) {
             return Stream.empty();
@@ -82,8 +89,18 @@ public record UsualState(List<State> samples) {
         List<Map<String, Long>> copies =
                 usual.stream().map(place -> copies(place, mask)).distinct().toList();
         boolean hasValues = own.hasValues() && usual.stream().allMatch(Place::hasValues) && copies.size() == 1;
-        return Stream.concat(
-                hasValues ? ofValues(name, copies(own, mask), copies.get(0)) : ofCounts(name, own, usualCount), stuck);
+        long dueCount = share.applyAsLong(usualCount);
+        boolean hasItsShare = dueCount < usualCount
+                && (hasValues ? commonCount(copies(own, mask), copies.get(0)) : own.count()) >= dueCount;
+        Stream<Difference> ofData =
+                hasValues ? ofValues(name, copies(own, mask), copies.get(0)) : ofCounts(name, own, usualCount);
+        return Stream.concat(ofData.filter(each -> !hasItsShare || each.harm() == Harm.DOUBLED), stuck);
+    }
+
+    private static long commonCount(Map<String, Long> own, Map<String, Long> usual) {
+        return usual.entrySet().stream()
+                .mapToLong(value -> Math.min(value.getValue(), own.getOrDefault(value.getKey(), 0L)))
+                .sum();
     }
 
     private static Map<String, Long> copies(Place place, UnaryOperator<String> mask) {

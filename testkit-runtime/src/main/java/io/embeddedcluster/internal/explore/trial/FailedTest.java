@@ -3,8 +3,11 @@ package io.embeddedcluster.internal.explore.trial;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.judge.RunRecord.Ending;
+import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Traces;
+import io.embeddedcluster.internal.explore.plan.Work;
 import io.embeddedcluster.internal.explore.state.Difference;
+import io.embeddedcluster.internal.explore.state.State;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.TestInput;
 import io.embeddedcluster.internal.rest.HeldTest;
@@ -12,6 +15,7 @@ import io.embeddedcluster.internal.source.TestStack;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +52,20 @@ public record FailedTest(
                 !missingWork.isEmpty(),
                 List.copyOf(findings().keySet()),
                 differences);
+    }
+
+    /** {@return the record as the user reads it} Work is not lost if the test has failed before it has asked for this work. */
+    public RunRecord withoutUnaskedWork(RunRecord record, State state, TestInput input) {
+        Baselines baselines = times.baselines();
+        LongUnaryOperator share = thrown.line() < baselines.hold().lineAfterLoops()
+                ? input.shareOfRounds(
+                        kind -> baselines.least(run -> run.atRest().count(kind)))
+                : LongUnaryOperator.identity();
+        return record.with(
+                !baselines
+                        .missingWork(Work.of(trial.world(), times.log()), share)
+                        .isEmpty(),
+                baselines.usualState().differences(state, input.placesWithLessInput(), share));
     }
 
     /** {@return the failure} */

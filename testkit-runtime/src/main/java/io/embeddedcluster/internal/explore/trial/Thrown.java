@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.explore.judge.RunRecord.Ending;
+import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,13 @@ public record Thrown(Optional<Ending> ending, Throwable exception, long nanos, b
         Ending ofCheck =
                 anomalies.stream().allMatch(CauseCheck.MISSING::equals) ? Ending.WAIT_RAN_OUT : Ending.CHECK_FAILED;
         return new Thrown(Optional.of(anomalies.isEmpty() ? Ending.FAILED : ofCheck), exception, nanos);
+    }
+
+    /** {@return the line of the test method; the highest number if the failure has come elsewhere} */
+    public int line() {
+        return TestStack.testMethod(exception.getStackTrace())
+                .map(StackTraceElement::getLineNumber)
+                .orElse(Integer.MAX_VALUE);
     }
 
     /** {@return the names of the anomalies, if a check has failed} */

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.state.State.Kind;
 import io.embeddedcluster.internal.explore.state.State.Place;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,22 @@ class UsualStateTest {
             """)
     void onlyWhatTheRunsWithoutFaultsAgreeOnCounts(String first, String second, String own, String words) {
         assertThat(compare(table(first), table(second), table(own))).isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a b c d | a b   | []
+            a b c d | a b b | [DOUBLED]
+            a b c d | a     | [LOST]
+            a b c d | a a   | [DOUBLED, LOST]
+            a b c d | a x   | [WRONG]
+            4       | 2     | []
+            """)
+    void testThatEndsHalfwayNeedsOnlyHalfOfTheValues(String usual, String own, String harms) {
+        List<Difference> differences =
+                new UsualState(List.of(table(usual))).differences(table(own), Set.of(), count -> count / 2);
+
+        assertThat(differences.stream().map(Difference::harm).toList()).hasToString(harms);
     }
 
     @Test
