@@ -8,6 +8,7 @@ import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.server.PostgresServer;
 import io.embeddedcluster.sql.internal.setup.Snapshots;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,8 +66,12 @@ class PostgresSnapshotsTest {
 
     /** {@return the names of what has stayed} */
     private List<String> undo(Pool pool, Runnable run) {
+        return undo(snapshots::save, pool, run);
+    }
+
+    private List<String> undo(Supplier<Runnable> save, Pool pool, Runnable run) {
         Client early = pool == Pool.BEFORE_THE_RUN ? new Client(url("My-Shop")) : null;
-        Runnable restore = snapshots.save();
+        Runnable restore = save.get();
         try (Client kept = pool == Pool.DURING_THE_RUN ? new Client(url("My-Shop")) : early) {
             run.run();
             restore.run();
@@ -76,6 +81,18 @@ class PostgresSnapshotsTest {
         }
         assertThat(run("select datname from pg_database where oid >= 16384")).containsExactly("My-Shop");
         return RunData.takeUnrestored();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void runningApplicationGetsNoBlockOfIdsTwice(Pool pool) {
+        run("create sequence single", "create sequence \"Blocks\" increment by 50");
+        String[] next = {"select nextval('single')", "select nextval('\"Blocks\"')"};
+
+        assertThat(undo(snapshots::saveAgain, pool, () -> assertThat(run(next)).containsExactly("1", "1")))
+                .isEmpty();
+
+        assertThat(run(next)).containsExactly("1", "51");
     }
 
     @ParameterizedTest

@@ -27,7 +27,10 @@ public final class RunData {
         /** {@return a function that brings the present data back} */
         Runnable save();
 
-        /** As {@link #save}, but the function from {@link #save} stays valid. A store that cannot do so restores nothing. */
+        /**
+         * As {@link #save}, for an application that outlives the restore. The function from {@link #save} stays valid; a store that cannot do so restores nothing.
+         * A sequence that hands out blocks of ids keeps its position, because the application still has its block.
+         */
         default Runnable saveAgain() {
             return () -> {};
         }

@@ -81,6 +81,11 @@ final class SavedPostgres implements SavedServer {
             union all select 'replication slot ' || slot_name, '' from pg_replication_slots where not temporary
             union all select 'prepared transaction ' || gid, '' from pg_prepared_xacts""".formatted(DatabaseCopies.PREFIX);
 
+    /** Lists for each sequence that hands out blocks of ids its database, and the statement that sets its present position. */
+    private static final String POSITIONS_OF_BLOCKS = """
+            select current_database(), format('select setval(%L, %s)', format('%I.%I', schemaname, sequencename), last_value)
+            from pg_sequences where increment_by > 1 and last_value is not null""";
+
     private final Login admin;
     private final Map<String, OwnConnection> connections = new ConcurrentHashMap<>();
     private final DatabaseCopies copies = new DatabaseCopies();
@@ -109,7 +114,16 @@ final class SavedPostgres implements SavedServer {
 
     @Override
     public Restore saveAgain() throws SQLException {
-        return saveServer("second ");
+        Restore restore = saveServer("second ");
+        return () -> {
+            List<List<String>> positions = new ArrayList<>();
+            for (String name : in(HOME).list(DATABASES)) {
+                positions.addAll(in(name).rows(POSITIONS_OF_BLOCKS));
+            }
+            List<String> missed = restore.run();
+            attemptAll(positions);
+            return missed;
+        };
     }
 
     private Restore saveServer(String prefix) throws SQLException {
