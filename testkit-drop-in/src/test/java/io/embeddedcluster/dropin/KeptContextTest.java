@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -116,6 +117,7 @@ class KeptContextTest {
                 Arguments.of(BreakerTestCase.class, "the field Shipper.failureCount can carry state"),
                 Arguments.of(
                         CacheTestCase.class, "the application does less work in a used context (SELECT from shipments"),
+                Arguments.of(OnceTestCase.class, "the test fails in a used context"),
                 Arguments.of(UnlinkedTestCase.class, "a database has no link"),
                 Arguments.of(DirtyTestCase.class, "the test closes its context"));
     }
@@ -126,6 +128,24 @@ class KeptContextTest {
         assertThat(explore(testCase)).contains(NEW_CONTEXT + reason, " 0 violations, 0 deadlines, 0 unknown");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                DoublingSeenIdsTestCase.class,
+                DoublingBreakerTestCase.class,
+                DoublingCacheTestCase.class,
+                DoublingOnceTestCase.class
+            })
+    void stateOfABeanHidesNoBug(Class<?> testCase) throws IOException {
+        String fresh = explore(testCase, "embeddedcluster.explore.context=fresh");
+
+        String kept = explore(testCase);
+
+        assertThat(List.of(fresh, kept))
+                .allSatisfy(summary -> assertThat(summary).contains("DOUBLED  table shipments has \"hat\" twice"));
+        assertThat(counts(kept)).isEqualTo(counts(fresh));
+    }
+
     @EnableAutoConfiguration
     static class Shipper {
         final Set<String> seen = ConcurrentHashMap.newKeySet();
@@ -134,12 +154,18 @@ class KeptContextTest {
         final JdbcTemplate database;
         final KafkaTemplate<String, String> kafka;
         final String kind;
+        final boolean doubles;
 
-        Shipper(HikariDataSource pool, KafkaTemplate<String, String> kafka, @Value("${kind:plain}") String kind)
+        Shipper(
+                HikariDataSource pool,
+                KafkaTemplate<String, String> kafka,
+                @Value("${kind:plain}") String kind,
+                @Value("${doubles:false}") boolean doubles)
                 throws IOException {
             this.database = new JdbcTemplate(pool);
             this.kafka = kafka;
             this.kind = kind;
+            this.doubles = doubles;
             Files.writeString(STARTS, ".", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
 
@@ -160,7 +186,7 @@ class KeptContextTest {
             try {
                 database.update(
                         "insert into shipments (item) select cast(? as varchar)"
-                                + (kind.equals("doubling") ? "" : " except select item from shipments"),
+                                + (doubles ? "" : " except select item from shipments"),
                         order);
             } catch (RuntimeException failure) {
                 failureCount.addAndGet(kind.equals("breaker") ? 1 : 0);
@@ -195,7 +221,7 @@ class KeptContextTest {
                 });
             }
             assertThat(shipped).isEqualTo(ORDERS);
-            if (!shipper.kind.equals("cache")) {
+            if (shipper.doubles || !shipper.kind.equals("cache")) {
                 assertThat(shipper.database.queryForList("select item from shipments", String.class))
                         .containsOnlyOnceElementsOf(ORDERS);
             }
@@ -232,7 +258,7 @@ class KeptContextTest {
         }
     }
 
-    @TestPropertySource(properties = "kind=doubling")
+    @TestPropertySource(properties = "doubles=true")
     static class DoublingTestCase extends InMemoryTestCase {}
 
     @TestPropertySource(properties = "kind=seen")
@@ -243,6 +269,26 @@ class KeptContextTest {
 
     @TestPropertySource(properties = "kind=cache")
     static class CacheTestCase extends InMemoryTestCase {}
+
+    /** Only its first run in a context can pass. */
+    static class OnceTestCase extends CacheTestCase {
+        @BeforeEach
+        void beginWithAnEmptyCache() {
+            assertThat(shipper.cache.getNativeCache()).isEmpty();
+        }
+    }
+
+    @TestPropertySource(properties = "doubles=true")
+    static class DoublingSeenIdsTestCase extends SeenIdsTestCase {}
+
+    @TestPropertySource(properties = "doubles=true")
+    static class DoublingBreakerTestCase extends BreakerTestCase {}
+
+    @TestPropertySource(properties = "doubles=true")
+    static class DoublingCacheTestCase extends CacheTestCase {}
+
+    @TestPropertySource(properties = "doubles=true")
+    static class DoublingOnceTestCase extends OnceTestCase {}
 
     @Import(Archive.class)
     static class UnlinkedTestCase extends InMemoryTestCase {}
