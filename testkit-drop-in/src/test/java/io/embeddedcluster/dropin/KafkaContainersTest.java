@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import io.embeddedcluster.Cluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +51,28 @@ class KafkaContainersTest {
 
             Orders.requireServed(confluent, confluent.getBootstrapServers());
             Orders.requireServed(redpanda, redpanda.getBootstrapServers());
+        }
+    }
+
+    @Test
+    void portWithoutAServerNamesTheSettingThatHelps() throws Exception {
+        WithoutDocker.assume();
+        try (RedpandaContainer redpanda = new RedpandaContainer("docker.redpanda.com/redpandadata/redpanda:v23.1.2")) {
+            redpanda.start();
+
+            HttpResponse<String> answer = HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(URI.create(redpanda.getSchemaRegistryAddress() + "/subjects"))
+                                    .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+
+            assertThat(answer.statusCode()).isEqualTo(501);
+            assertThat(answer.body())
+                    .contains(
+                            "testkit-drop-in does not serve port 8081 of ",
+                            "-Dembeddedcluster.dropIn.docker=",
+                            "redpandadata/redpanda leaves the image to Docker");
         }
     }
 

@@ -172,6 +172,7 @@ final class ServedContainer implements Surroundings {
         startingTest = Served.presentTest();
         servers().cluster().ifPresent(this::register);
         if (!Images.isReaper(image())) {
+            refuseMissingPorts();
             announce(recipe);
         }
     }
@@ -196,13 +197,24 @@ final class ServedContainer implements Surroundings {
         return Served.add(id(), cluster);
     }
 
-    private void announce(Recipe recipe) {
+    private List<Integer> missingPorts() {
         Set<Integer> served =
                 servers().cluster().isPresent() ? servers().addresses().keySet() : ports.keySet();
-        List<Integer> dead =
-                ports.keySet().stream().filter(port -> !served.contains(port)).toList();
+        return ports.keySet().stream().filter(port -> !served.contains(port)).toList();
+    }
+
+    private void refuseMissingPorts() {
+        for (int port : missingPorts()) {
+            Objects.requireNonNull(ports.get(port))
+                    .refuse("testkit-drop-in does not serve port " + port + " of " + image() + ". -D"
+                            + Settings.leavingToDocker(image().repository()) + " leaves the image to Docker.");
+        }
+    }
+
+    private void announce(Recipe recipe) {
+        List<Integer> missing = missingPorts();
         Served.announce(image() + " is served as " + servers().description()
-                + (dead.isEmpty() ? "" : ", without the ports " + dead) + "."
+                + (missing.isEmpty() ? "" : ", without the ports " + missing) + "."
                 + (recipe.tolerated().isEmpty()
                         ? ""
                         : " Without effect: " + String.join(", ", recipe.tolerated()) + "."));

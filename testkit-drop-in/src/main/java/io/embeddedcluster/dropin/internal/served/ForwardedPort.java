@@ -57,6 +57,12 @@ public final class ForwardedPort implements AutoCloseable {
         open();
     }
 
+    /** Explains to each client why the port has no server. Most such ports are for HTTP, whose clients show the status or the body. */
+    public void refuse(String reason) {
+        relay.refuseWith(
+                "HTTP/1.1 501 " + reason + "\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n" + reason + "\n");
+    }
+
     private synchronized void open() {
         if (!isOpen) {
             String unusedSame = relay.open(address);

@@ -12,6 +12,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -51,6 +52,8 @@ public final class Relay implements AutoCloseable {
 
     /** Empty if the relay closes each new connection. */
     private volatile Supplier<Optional<HostPort>> target = Optional::empty;
+
+    private volatile Consumer<SocketChannel> refusal = SocketChannel::close;
 
     /**
      * Creates a relay with a closed port.
@@ -130,12 +133,18 @@ public final class Relay implements AutoCloseable {
         target = () -> upstream.get().map(HostPort::parse);
     }
 
+    /** Without an upstream address, sends this text to each new client before its connection ends. */
+    public void refuseWith(String text) {
+        refusal = client -> RelaySockets.endWith(client, text);
+    }
+
     private String open(InetSocketAddress from) {
         ServerBootstrap bootstrap = RelaySockets.accepting(loop, client -> {
                     clients.add(client);
                     target.get()
                             .ifPresentOrElse(
-                                    to -> RelayedConnection.connect(client, to, up, down, connections), client::close);
+                                    to -> RelayedConnection.connect(client, to, up, down, connections),
+                                    () -> refusal.accept(client));
                 })
                 .option(ChannelOption.SO_REUSEADDR, true);
         ChannelFuture bound = bootstrap.bind(from).awaitUninterruptibly();

@@ -2,7 +2,9 @@ package io.embeddedcluster.internal.host.live;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -13,6 +15,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /** Configures the sockets of proxies. They read no data until both sides are connected. */
@@ -49,6 +52,23 @@ final class RelaySockets {
                     "cannot open a port of " + HostPort.LOOPBACK, new IOException(bound.cause()));
         }
         return (ServerSocketChannel) bound.channel();
+    }
+
+    /** Sends a last text, and drops all input. The client closes the socket, because a close with unread input could destroy the text. */
+    static void endWith(SocketChannel client, String text) {
+        client.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelActive(ChannelHandlerContext context) {
+                client.config().setAutoRead(true);
+                client.writeAndFlush(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8))
+                        .addListener(written -> client.shutdownOutput());
+            }
+
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable isReset) {
+                client.close();
+            }
+        });
     }
 
     /** {@return a bootstrap that connects to the upstream server} */
