@@ -49,7 +49,8 @@ final class TemplateSenders {
 
     /** A template has only one interceptor and one listener, and no getters for them. */
     private void watchKafka() {
-        Map<Object, Runnable> acknowledgements = Collections.synchronizedMap(new IdentityHashMap<>());
+        // The compiler of JDK 17 has failed to infer these types in one build of many.
+        Map<Object, Runnable> acknowledgements = Collections.synchronizedMap(new IdentityHashMap<Object, Runnable>());
         Observer sending = (method, arguments, record) -> {
             if (method.equals("onSend") && record != null) {
                 String topic = Objects.requireNonNull(ReflectionTestUtils.invokeMethod(record, "topic"));
