@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ class KilledContextTest {
                         "just after OFFSET_COMMIT of group shipper",
                         "the application context were killed",
                         "with -Dembeddedcluster.brokers=3",
+                        "import " + World.class.getName() + " and " + DropIn.class.getName(),
                         "World world = DropIn.world();\n         world.faults().at(\"OFFSET_COMMIT of group shipper by client consumer-shipper-#\").onCall(3).inject(\"kill-context-after\");");
     }
 

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.fault.RunningClusters.Member;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.World;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
     private Runnable whenWorldRuns = () -> {};
     private @Nullable Thread test;
     private String worldCode = "World.of(cluster)";
+    private String imports = World.class.getName();
     private final Set<String> settings = new TreeSet<>();
 
     private UndeclaredRun(Mode mode, long seed) {
@@ -150,16 +152,18 @@ public final class UndeclaredRun implements RunningClusters.Watcher, AutoCloseab
         settings.add(setting);
     }
 
-    /** Sets the expression with which a test gets its world, to repeat a find of this run. */
-    public synchronized void getWorldBy(String code) {
+    /** Sets the expression with which a test gets its world, and the class that it needs, to repeat a find of this run. */
+    public synchronized void getWorldBy(String code, String className) {
         worldCode = code;
+        imports = World.class.getName() + " and " + className;
     }
 
     /** {@return the advice before the statements that inject the faults of a find} */
     synchronized String repetition() {
         return "To repeat it, run a plain test"
                 + settings.stream().map(setting -> " with -D" + setting).collect(Collectors.joining())
-                + ", and add these lines to it as soon as the servers run:\n\nWorld world = " + worldCode + ";\n";
+                + ", import " + imports + ", and add these lines as soon as the servers run:\n\nWorld world = "
+                + worldCode + ";\n";
     }
 
     /**

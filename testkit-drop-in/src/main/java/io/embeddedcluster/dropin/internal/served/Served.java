@@ -61,7 +61,7 @@ public final class Served {
     }
 
     private static void explain(UndeclaredRun run) {
-        run.getWorldBy("DropIn.world()");
+        run.getWorldBy("DropIn.world()", "io.embeddedcluster.dropin.DropIn");
         Settings.neededByOrdinaryTest().ifPresent(run::needSetting);
         ALL.forEach(entry ->
                 NEEDED_SETTINGS.getOrDefault(entry.getValue(), Set.of()).forEach(run::needSetting));
