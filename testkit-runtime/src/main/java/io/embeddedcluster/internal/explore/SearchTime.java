@@ -58,7 +58,12 @@ final class SearchTime {
         return elapsed().minus(begin).compareTo(scale.dividedBy(2)) >= 0;
     }
 
+    /** Ends the search earlier, because a failing run that begins at the latest limit can last for half a minute. */
     void noteFindThatFailsTheBuild() {
+        if (!hasFailedBuild) {
+            latestLimit = latestLimit.minus(quarter());
+            limit = Collections.min(List.of(limit, latestLimit));
+        }
         hasFailedBuild = true;
     }
 

@@ -60,7 +60,29 @@ class SearchTimeTest {
         time.noteFindThatFailsTheBuild();
         assertThat(time.postponesConfirmation()).isTrue();
 
-        nowSeconds = 104;
+        nowSeconds = 89;
         assertThat(time.postponesConfirmation()).isFalse();
+    }
+
+    @Test
+    void failedBuildLeavesItsLastRunsHalfAMinute() {
+        nowSeconds = 60;
+        time.giveBack(ofSeconds(10));
+
+        time.noteFindThatFailsTheBuild();
+        time.noteFindThatFailsTheBuild();
+
+        assertThat(endSeconds()).isEqualTo(90);
+        assertThat(time.postponesConfirmation()).isTrue();
+    }
+
+    @Test
+    void failedBuildKeepsTheTimeOfItsCases() {
+        SearchTime slow = new SearchTime(ofSeconds(60), ofSeconds(50), () -> ofSeconds(nowSeconds));
+        slow.noteFindThatFailsTheBuild();
+
+        nowSeconds = 109;
+
+        assertThat(slow.isOver()).isFalse();
     }
 }
