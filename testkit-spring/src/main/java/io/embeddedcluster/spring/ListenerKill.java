@@ -3,20 +3,24 @@ package io.embeddedcluster.spring;
 import io.embeddedcluster.internal.engine.Polling;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** Ends the clients of an application context while no server is reachable. Interrupts end each wait for a server. Threading: the thread of a fault. */
 final class ListenerKill {
     private static final Duration BETWEEN_INTERRUPTS = Duration.ofMillis(20);
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String KAFKA_LOOP =
+            "org.springframework.kafka.listener.KafkaMessageListenerContainer$ListenerConsumer";
 
     private ListenerKill() {}
 
-    /** Stops containers in the middle of their listeners. An interrupt can make a container forget to close its consumer. */
+    /** Stops containers in the middle of their listeners. An interrupt can make a container forget its consumer and its monitor. */
     static void stop(List<Lifecycle> containers, List<Object> parts) {
         List<Thread> stoppers =
                 containers.stream().map(container -> start(container::stop)).toList();
@@ -31,6 +35,18 @@ final class ListenerKill {
                         .toList(),
                 stoppers);
         callInterrupted("close", ListenerContainers.instancesOf("org.apache.kafka.clients.consumer.Consumer", parts));
+        ListenerContainers.instancesOf(KAFKA_LOOP, parts).forEach(ListenerKill::endMonitor);
+    }
+
+    /** The monitor would report a dead consumer to the application, and would keep its thread and the context for ever. */
+    private static void endMonitor(Object loop) {
+        if (ReflectionTestUtils.getField(loop, "monitorTask") instanceof Future<?> task) {
+            task.cancel(true);
+        }
+        if (Boolean.FALSE.equals(ReflectionTestUtils.getField(loop, "taskSchedulerExplicitlySet"))
+                && ReflectionTestUtils.getField(loop, "taskScheduler") instanceof ThreadPoolTaskScheduler own) {
+            own.destroy();
+        }
     }
 
     /** Closes the producers of Kafka with their unsent records. The next send gets a new producer. */
