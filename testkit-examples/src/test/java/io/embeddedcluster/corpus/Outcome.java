@@ -4,6 +4,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.embeddedcluster.internal.explore.ExplorationSpec;
 import io.embeddedcluster.support.ExplorationFiles;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,7 +18,16 @@ record Outcome(EngineExecutionResults results) {
 
     /** @param parameters of a {@link PlainRun} or a {@link DefaultChaos}, which replace the first run in this JVM; empty for an exploration */
     static Outcome of(Class<?> entry, Variant variant, Map<String, String> parameters) {
-        return execute(entry, variant, parameters, false);
+        Map<String, String> all = new HashMap<>(parameters);
+        if (!parameters.isEmpty()) {
+            all.put("embeddedcluster.explore.workers", "0");
+        }
+        return execute(entry, variant, all, false);
+    }
+
+    /** Explores a Spring test with a new context for each case. */
+    static Outcome inNewContexts(Class<?> entry, Variant variant) {
+        return execute(entry, variant, Map.of("embeddedcluster.explore.context", "fresh"), false);
     }
 
     /** Explores a twin as a later build does, which begins with the unconfirmed failures and the untried cases of the last exploration. */
@@ -32,8 +42,6 @@ record Outcome(EngineExecutionResults results) {
                     .configurationParameter(Entry.VARIANT, variant.name())
                     .configurationParameter(ExplorationSpec.FIRST_FIND, "true")
                     .configurationParameters(parameters)
-                    .configurationParameters(
-                            parameters.isEmpty() ? Map.of() : Map.of("embeddedcluster.explore.workers", "0"))
                     .selectors(selectClass(goesOn ? entry : ExplorationFiles.forget(entry)));
             if (parameters.isEmpty()) {
                 junit.configurationParameter(
