@@ -8,6 +8,7 @@ import io.embeddedcluster.world.junit.ExploreTest;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -40,10 +41,13 @@ class SpringListenerIgnoresItsSend extends Entry {
         }
     }
 
-    @ExploreTest
-    void eachOrderBecomesAParcel(@Autowired Packer packer, Cluster cluster, KafkaProducer<String, String> shop) {
+    @BeforeEach
+    void reset(@Autowired Packer packer) {
         packer.waits = !isWrong;
+    }
 
+    @ExploreTest
+    void eachOrderBecomesAParcel(Cluster cluster, KafkaProducer<String, String> shop) {
         ORDERS.forEach(order -> shop.send(new ProducerRecord<>("orders", order)));
 
         cluster.await()

@@ -6,7 +6,9 @@ import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.world.junit.ExploreTest;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeEach;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
@@ -49,9 +51,14 @@ class SpringTemplateDoesNotWait extends Entry {
         }
     }
 
-    @ExploreTest
-    void eachOrderBecomesAParcel(@Autowired Packer packer, RabbitCluster rabbit, Channel shop) throws Exception {
+    @BeforeEach
+    void reset(@Autowired Packer packer, Channel shop) throws IOException {
         packer.waits = !isWrong;
+        shop.queuePurge("parcels");
+    }
+
+    @ExploreTest
+    void eachOrderBecomesAParcel(RabbitCluster rabbit, Channel shop) throws Exception {
         Shipper.place(shop);
 
         rabbit.await()

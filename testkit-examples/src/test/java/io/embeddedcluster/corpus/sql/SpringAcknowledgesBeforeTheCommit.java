@@ -84,14 +84,13 @@ class SpringAcknowledgesBeforeTheCommit extends Entry {
     }
 
     @BeforeEach
-    void createTable(@Autowired JdbcTemplate jdbc) {
-        jdbc.execute("create table shipments (order_id varchar(20) primary key)");
+    void reset(@Autowired AtomicBoolean hasMistake, @Autowired JdbcTemplate jdbc) {
+        hasMistake.set(isWrong);
+        jdbc.execute("create table if not exists shipments (order_id varchar(20) primary key)");
     }
 
     @ExploreTest
-    void eachOrderIsShipped(@Autowired AtomicBoolean hasMistake, World world, KafkaProducer<String, String> shop)
-            throws Exception {
-        hasMistake.set(isWrong);
+    void eachOrderIsShipped(World world, KafkaProducer<String, String> shop) throws Exception {
         SqlLink db = Sql.linkOf(world);
 
         Topics.place(shop, ORDERS);

@@ -12,6 +12,7 @@ import io.embeddedcluster.world.junit.ExploreTest;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -89,11 +90,14 @@ class SpringCommitsAfterACaughtError extends Entry {
         }
     }
 
-    @ExploreTest
-    void eachOrderIsShipped(
-            @Autowired AtomicBoolean hasMistake, World world, Cluster kafka, KafkaProducer<String, String> shop)
-            throws Exception {
+    @BeforeEach
+    void reset(@Autowired AtomicBoolean hasMistake, @Autowired JdbcTemplate jdbc) {
         hasMistake.set(isWrong);
+        jdbc.execute("delete from shipments; update statistics set deliveries = 0");
+    }
+
+    @ExploreTest
+    void eachOrderIsShipped(World world, Cluster kafka, KafkaProducer<String, String> shop) throws Exception {
         SqlLink db = Sql.linkOf(world);
         kafka.await().group("shipping").hasMembers(2);
 
