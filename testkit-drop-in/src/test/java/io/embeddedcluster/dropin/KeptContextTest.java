@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -144,6 +145,13 @@ class KeptContextTest {
         assertThat(List.of(fresh, kept))
                 .allSatisfy(summary -> assertThat(summary).contains("DOUBLED  table shipments has \"hat\" twice"));
         assertThat(counts(kept)).isEqualTo(counts(fresh));
+    }
+
+    @Test
+    void failureThatDoesNotComeAgainIsNoPass() throws IOException {
+        assertThat(explore(RareTestCase.class))
+                .contains(" 0 violations, 0 deadlines", "unknown: failed too rarely to blame the fault")
+                .doesNotContain(NEW_CONTEXT);
     }
 
     @EnableAutoConfiguration
@@ -289,6 +297,23 @@ class KeptContextTest {
 
     @TestPropertySource(properties = "doubles=true")
     static class DoublingOnceTestCase extends OnceTestCase {}
+
+    /** Stands for a race that shows the bug in a used context, and then hides the bug in a new context. */
+    static class RareTestCase extends DoublingTestCase {
+        private static final AtomicReference<Shipper> LAST = new AtomicReference<>();
+
+        @Override
+        void order() {
+            boolean isUsed = shipper.equals(LAST.getAndSet(shipper));
+            try {
+                super.order();
+            } catch (AssertionError doubled) {
+                if (isUsed) {
+                    throw doubled;
+                }
+            }
+        }
+    }
 
     @Import(Archive.class)
     static class UnlinkedTestCase extends InMemoryTestCase {}

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Executes the runs of one test in a worker, as far as possible in one {@link KeptContext}. Only a passed run counts there.
- * Each other run takes place again in a new context, so no find and no doubt comes from a kept context.
+ * Executes the runs of one test in a worker, as far as possible in one {@link KeptContext}. A case that does not pass there runs again in a new context.
+ * If it passes there, its first failure still counts, because a race need not come twice. The confirmation then decides, in new contexts.
  */
 public final class KeptRuns {
 
@@ -37,6 +37,9 @@ public final class KeptRuns {
     private Optional<Baselines> baselines = Optional.empty();
     private final List<String> objections = new ArrayList<>();
 
+    /** Of the case that runs next, in a new context. */
+    private Optional<Outcome> keptFailure = Optional.empty();
+
     /** Begins without knowledge of the test. */
     public KeptRuns() {}
 
@@ -48,7 +51,7 @@ public final class KeptRuns {
     /** Executes the next run in a new context, and then further runs. Returns an outcome that the caller must still answer with. */
     public Optional<Outcome> serve(Orders orders) {
         try (KeptContext context = KeptContext.open()) {
-            Outcome outcome = orders.execute(orders.next().orElseThrow());
+            Outcome outcome = executeInNewContext(orders);
             for (int count = 1;
                     count < MOST_RUNS
                             && outcome.hasPassed()
@@ -67,13 +70,24 @@ public final class KeptRuns {
         }
     }
 
+    private Outcome executeInNewContext(Orders orders) {
+        Optional<Outcome> earlier = keptFailure;
+        keptFailure = Optional.empty();
+        Outcome outcome = orders.execute(orders.next().orElseThrow());
+        return earlier.filter(any -> outcome.hasPassed()).orElse(outcome);
+    }
+
     private Optional<Outcome> execute(FaultRun run, KeptContext context, Orders orders) {
         baselines = baselines.or(() -> probe(run.baselines(), context, orders));
-        return baselines
+        Optional<Outcome> outcome = baselines
                 .filter(kept -> SameWork.hasMoment(kept, run.planned()))
-                .map(kept -> orders.execute(run.inKeptContext(kept)))
-                .filter(outcome -> outcome.report().isPresent() // the defect of a node need not come again
-                        || (isFreeOf(context.difference()) && SameWork.counts(outcome)));
+                .map(kept -> orders.execute(run.inKeptContext(kept)));
+        if (outcome.flatMap(Outcome::report).isPresent()) {
+            return outcome; // the defect of a node need not come again
+        }
+        Optional<Outcome> withSameState = outcome.filter(any -> isFreeOf(context.difference()));
+        keptFailure = withSameState.filter(SameWork::hasFailedAfterFault);
+        return withSameState.filter(SameWork::counts);
     }
 
     private Optional<Baselines> probe(Baselines fresh, KeptContext context, Orders orders) {

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.kept;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
@@ -42,6 +43,14 @@ public final class SameWork {
         return kept.moments().stream()
                 .anyMatch(moment ->
                         moment.role() != RequestRole.STARTS && moment.name().equals(planned.moment()));
+    }
+
+    /** {@return whether a fault has come, and the test has failed} A failure without a fault says nothing about its case. */
+    static boolean hasFailedAfterFault(Outcome outcome) {
+        return outcome.runReport()
+                .map(RunReport::record)
+                .filter(record -> !record.hasPassed() && record.faults() != RunRecord.Faults.NONE_CAME)
+                .isPresent();
     }
 
     /** {@return whether a run with faults has passed, and has left nothing undone} Old state could make up for undone work. */
