@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.core.ConsumerFactory;
@@ -51,6 +53,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.jdbc.Sql;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.testcontainers.containers.PostgreSQLContainer;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
@@ -154,12 +157,32 @@ class KeptContextTest {
                 .doesNotContain(NEW_CONTEXT);
     }
 
+    @Test
+    void largerTransactionsAreTheSameWork() throws IOException {
+        assertThat(explore(BatchingTestCase.class))
+                .contains(" 0 violations, 0 deadlines")
+                .doesNotContain(NEW_CONTEXT);
+    }
+
+    /** The testkit does not see the state of a bean in a static field. */
+    private static final class Contexts {
+        private static final AtomicReference<Shipper> LAST = new AtomicReference<>();
+        private static volatile boolean isUsed;
+
+        private Contexts() {}
+
+        static void noteRunOf(Shipper shipper) {
+            isUsed = shipper.equals(LAST.getAndSet(shipper));
+        }
+    }
+
     @EnableAutoConfiguration
     static class Shipper {
         final Set<String> seen = ConcurrentHashMap.newKeySet();
         final AtomicInteger failureCount = new AtomicInteger();
         final ConcurrentMapCache cache = new ConcurrentMapCache("stock");
         final JdbcTemplate database;
+        final TransactionTemplate transactions;
         final KafkaTemplate<String, String> kafka;
         final String kind;
         final boolean doubles;
@@ -171,6 +194,7 @@ class KeptContextTest {
                 @Value("${doubles:false}") boolean doubles)
                 throws IOException {
             this.database = new JdbcTemplate(pool);
+            this.transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
             this.kafka = kafka;
             this.kind = kind;
             this.doubles = doubles;
@@ -200,9 +224,20 @@ class KeptContextTest {
                 failureCount.addAndGet(kind.equals("breaker") ? 1 : 0);
                 throw failure;
             }
+            if (kind.equals("batching")) {
+                updateTwice(order, Contexts.isUsed ? 1 : 2);
+            }
             kafka.send("shipped", order).join();
             if (kind.equals("seen")) {
                 seen.add(order);
+            }
+        }
+
+        /** A warm application often needs fewer transactions for the same writes. */
+        private void updateTwice(String order, int transactionCount) {
+            for (int count = 0; count < transactionCount; count++) {
+                transactions.executeWithoutResult(status -> Collections.nCopies(2 / transactionCount, order)
+                        .forEach(item -> database.update("update shipments set item = item where item = ?", item)));
             }
         }
     }
@@ -219,6 +254,7 @@ class KeptContextTest {
         ConsumerFactory<String, String> consumers;
 
         void order() {
+            Contexts.noteRunOf(shipper);
             ORDERS.forEach(order -> shipper.kafka.send("orders", order).join());
             List<String> shipped = new ArrayList<>();
             try (Consumer<String, String> reader = consumers.createConsumer()) {
@@ -278,6 +314,9 @@ class KeptContextTest {
     @TestPropertySource(properties = "kind=cache")
     static class CacheTestCase extends InMemoryTestCase {}
 
+    @TestPropertySource(properties = "kind=batching")
+    static class BatchingTestCase extends InMemoryTestCase {}
+
     /** Only its first run in a context can pass. */
     static class OnceTestCase extends CacheTestCase {
         @BeforeEach
@@ -300,15 +339,12 @@ class KeptContextTest {
 
     /** Stands for a race that shows the bug in a used context, and then hides the bug in a new context. */
     static class RareTestCase extends DoublingTestCase {
-        private static final AtomicReference<Shipper> LAST = new AtomicReference<>();
-
         @Override
         void order() {
-            boolean isUsed = shipper.equals(LAST.getAndSet(shipper));
             try {
                 super.order();
             } catch (AssertionError doubled) {
-                if (isUsed) {
+                if (Contexts.isUsed) {
                     throw doubled;
                 }
             }

@@ -58,6 +58,11 @@ public class SystemTraffic {
         return false;
     }
 
+    /** {@return whether a request only commits the writes that {@linkplain #awaitsCommit await} it} */
+    public boolean isCommit(String api) {
+        return false;
+    }
+
     /** {@return whether a request replaces or deletes the whole value of its subject} */
     public boolean replacesValue(EdgeRequest request) {
         return false;

@@ -67,6 +67,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
             RequestRole role,
             boolean isWork,
             boolean awaitsCommit,
+            boolean isCommit,
             int count,
             List<Long> firstNanos,
             long lastNanos) {
@@ -257,6 +258,11 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                 tally.first.role(),
                 tally.isWork,
                 tally.first.member().adapter().traffic().awaitsCommit(tally.first.request()),
+                tally.first
+                        .member()
+                        .adapter()
+                        .traffic()
+                        .isCommit(tally.first.request().api()),
                 tally.count,
                 List.copyOf(tally.firstNanos),
                 tally.lastNanos);
