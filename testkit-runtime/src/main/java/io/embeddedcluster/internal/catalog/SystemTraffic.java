@@ -58,7 +58,7 @@ public class SystemTraffic {
         return false;
     }
 
-    /** {@return whether a request only commits the writes that {@linkplain #awaitsCommit await} it} */
+    /** {@return whether a request only commits earlier writes} */
     public boolean isCommit(String api) {
         return false;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Executes the runs of one test in a worker, as far as possible in one {@link KeptContext}. A case that does not pass there runs again in a new context.
- * If it passes there, its first failure still counts, because a race need not come twice. The confirmation then decides, in new contexts.
+ * If the second run passes, the first failure still counts, because a race need not come twice. The confirmation then decides, in new contexts.
  */
 public final class KeptRuns {
 
