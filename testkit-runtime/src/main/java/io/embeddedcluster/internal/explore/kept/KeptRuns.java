@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Executes the runs of one test in a worker, as far as possible in one {@link KeptContext}. A case that does not pass there runs again in a new context.
- * If the second run passes, the first failure still counts, because a race need not come twice. The confirmation then decides, in new contexts.
+ * If the second run passes, a suspicious first run still counts, because a race need not come twice. The confirmation then decides, in new contexts.
  */
 public final class KeptRuns {
 
@@ -86,7 +86,7 @@ public final class KeptRuns {
             return outcome; // the defect of a node need not come again
         }
         Optional<Outcome> withSameState = outcome.filter(any -> isFreeOf(context.difference()));
-        keptFailure = withSameState.filter(SameWork::hasFailedAfterFault);
+        keptFailure = withSameState.filter(SameWork::isSuspicious);
         return withSameState.filter(SameWork::counts);
     }
 

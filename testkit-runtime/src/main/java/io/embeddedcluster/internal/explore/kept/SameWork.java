@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.explore.kept;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Result;
-import io.embeddedcluster.internal.explore.judge.RunRecord;
 import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
@@ -45,11 +44,11 @@ public final class SameWork {
                         moment.role() != RequestRole.STARTS && moment.name().equals(planned.moment()));
     }
 
-    /** {@return whether a fault has come, and the test has failed} A failure without a fault says nothing about its case. */
-    static boolean hasFailedAfterFault(Outcome outcome) {
+    /** {@return whether a run has a failure that further runs can make a find} */
+    static boolean isSuspicious(Outcome outcome) {
         return outcome.runReport()
                 .map(RunReport::record)
-                .filter(record -> !record.hasPassed() && record.faults() != RunRecord.Faults.NONE_CAME)
+                .filter(record -> Judge.of(record, true).isFind())
                 .isPresent();
     }
 
