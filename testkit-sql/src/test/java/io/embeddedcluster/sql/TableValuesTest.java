@@ -100,6 +100,7 @@ class TableValuesTest {
                     "create table orders (item varchar(9), made timestamp default current_timestamp, " + columns + ")");
             client.run("create table visits (made date)");
             client.run("create table outbox (item varchar(9))");
+            client.run("create table flyway_schema_history (execution_time int)");
             client.run("create view items as select item from orders");
             client.run(
                     "insert into orders (item, bytes) values (?, ?), ('hat', null), ('hat', null)",

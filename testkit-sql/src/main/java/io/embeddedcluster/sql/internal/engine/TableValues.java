@@ -50,6 +50,9 @@ final class TableValues {
     private static final Pattern GENERATING_DEFAULT = Pattern.compile("(?i)nextval\\(|next value for |uuid\\w*\\(");
     private static final Pattern BINARY_TYPE = Pattern.compile("(?i)binary|blob|bytea|java_object");
 
+    /** Its rows have the duration of each migration, which two runs without faults can share by chance. */
+    private static final String HISTORY_OF_FLYWAY = "flyway_schema_history";
+
     private final Login login;
     private final Dialect dialect;
 
@@ -113,6 +116,7 @@ final class TableValues {
                 }
             }
         }
+        tables.keySet().removeIf(table -> table.name().equalsIgnoreCase(HISTORY_OF_FLYWAY));
         return tables;
     }
 
