@@ -20,6 +20,8 @@ final class Corpus {
     static final String ENTRIES = "io.embeddedcluster.corpus.Corpus#entries";
     static final int TRIES = Integer.getInteger("corpus.tries", 1);
 
+    private static final Pattern HARM = Pattern.compile("^ *([A-Z]+) {2}\\S", Pattern.MULTILINE);
+
     private Corpus() {}
 
     static List<Class<?>> entries() {
@@ -39,6 +41,11 @@ final class Corpus {
         String find = all.substring(Math.max(0, all.lastIndexOf("To repeat it")));
         assumeThat(find).contains("world.faults()");
         return Map.of(PlainRun.CODE, find);
+    }
+
+    /** {@return the first word of each find in a text, such as {@code LOST}} */
+    static List<String> harms(String finds) {
+        return HARM.matcher(finds).results().map(harm -> harm.group(1)).toList();
     }
 
     static void note(Class<?> entry, Measure measure, Outcome outcome, boolean isYes) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.embeddedcluster.corpus.Ledger.Measure;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,25 +14,19 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Tag("soak")
 class CorpusContextsTest {
 
-    private static final Pattern HARM = Pattern.compile("^ *([A-Z]+) {2}\\S", Pattern.MULTILINE);
-
     @ParameterizedTest
     @MethodSource(Corpus.ENTRIES)
     void newContextsGiveTheSameResult(Class<?> entry) {
         assumeThat(entry.isAnnotationPresent(SpringBootTest.class)).isTrue();
-        List<String> withKeptContext = harms(Ledger.text(entry, Measure.FIND).orElseThrow());
+        List<String> withKeptContext =
+                Corpus.harms(Ledger.text(entry, Measure.FIND).orElseThrow());
 
         List<Throwable> finds = Outcome.inNewContexts(entry, Variant.WRONG).failures();
 
         assertThat(finds)
-                .flatMap(find -> harms(String.valueOf(find.getMessage())))
-                .isNotEmpty()
+                .flatMap(find -> Corpus.harms(String.valueOf(find.getMessage())))
+                .hasSameSizeAs(finds)
                 .isEqualTo(withKeptContext);
         assertThat(Outcome.inNewContexts(entry, Variant.CORRECT).failures()).isEmpty();
-    }
-
-    /** {@return the first word of each find, such as {@code LOST}} */
-    private static List<String> harms(String finds) {
-        return HARM.matcher(finds).results().map(harm -> harm.group(1)).toList();
     }
 }

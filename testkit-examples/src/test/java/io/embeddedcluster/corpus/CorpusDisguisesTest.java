@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class CorpusDisguisesTest {
     private static final Pattern FAMILIES =
             Pattern.compile(".*\\.(redis\\.JobWorker|kafka\\.Shop|kafka\\.Pipeline|rabbitmq\\.Shipper)");
+    private static final Pattern FAULT = Pattern.compile("world\\.faults\\(\\).*");
 
     static List<Class<?>> entries() {
         return Corpus.entries().stream()
@@ -33,7 +35,7 @@ class CorpusDisguisesTest {
     /** Each later exploration of an entry begins with the find of the exploration before it. */
     @ParameterizedTest
     @MethodSource("entries")
-    void findKeepsItsClassAndTwinStaysSilent(Class<?> entry) {
+    void findKeepsItsHarmAndTwinStaysSilent(Class<?> entry) {
         for (int count = 0; count < Corpus.TRIES; count++) {
             long seed = Objects.hash(Long.getLong("corpus.seed", 1), entry.getName(), count);
             Map<String, String> disguise = Map.of(Disguise.SEED, Long.toString(seed), ExplorationSpec.SECONDS, "5");
@@ -49,7 +51,7 @@ class CorpusDisguisesTest {
         }
     }
 
-    /** {@return for the first find, its class, and its fault with the name of the moment} */
+    /** {@return for the first find, its harm, and its fault with the name of the moment} */
     private static List<String> finds(Class<?> entry, Variant variant, Map<String, String> parameters) {
         String summary = EngineTestKit.engine("junit-jupiter")
                 .configurationParameter(Entry.VARIANT, variant.name())
@@ -66,12 +68,8 @@ class CorpusDisguisesTest {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElseThrow();
-        return summary.lines()
-                .map(String::strip)
-                .filter(line -> line.startsWith("world.faults()")
-                        || line.matches("(violation|still undone at the test's deadline): .*"))
-                .map(line -> line.replaceAll("\\.onCall\\(\\d+\\)|: .*", ""))
-                .distinct()
-                .toList();
+        Stream<String> faults =
+                FAULT.matcher(summary).results().map(code -> code.group().replaceAll("\\.onCall\\(\\d+\\)", ""));
+        return Stream.concat(Corpus.harms(summary).stream(), faults).distinct().toList();
     }
 }
