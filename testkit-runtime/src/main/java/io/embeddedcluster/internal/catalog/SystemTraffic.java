@@ -58,11 +58,6 @@ public class SystemTraffic {
         return false;
     }
 
-    /** {@return whether a request only commits earlier writes} */
-    public boolean isCommit(String api) {
-        return false;
-    }
-
     /** {@return whether a request replaces or deletes the whole value of its subject} */
     public boolean replacesValue(EdgeRequest request) {
         return false;

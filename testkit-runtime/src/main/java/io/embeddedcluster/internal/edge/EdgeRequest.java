@@ -17,6 +17,7 @@ import java.util.TreeSet;
  * @param member the id with which the sender belongs to a group, or an empty string
  * @param isInVain whether the response is known already, and has nothing that the client has asked for, such as a fetch without records
  * @param isUnprepared whether the server has done nothing, and only asks for the request in full, as for a script that it does not know yet
+ * @param stepCount one, but a commit counts once for each write that it stores, because the same work can fill any number of transactions
  */
 public record EdgeRequest(
         String api,
@@ -27,7 +28,8 @@ public record EdgeRequest(
         boolean isFromNode,
         String member,
         boolean isInVain,
-        boolean isUnprepared) {
+        boolean isUnprepared,
+        int stepCount) {
 
     /** Stands for the name of the request if the server sends a message without a request. The peer is then the receiver. */
     public static final String MESSAGE = "MESSAGE";
@@ -57,12 +59,18 @@ public record EdgeRequest(
             boolean isFromNode,
             String member,
             boolean isInVain) {
-        this(api, peer, clientId, session, subjects, isFromNode, member, isInVain, false);
+        this(api, peer, clientId, session, subjects, isFromNode, member, isInVain, false, 1);
     }
 
     /** {@return this request with a response that asks for the request in full} */
     public EdgeRequest unprepared() {
-        return new EdgeRequest(api, peer, clientId, session, subjects, isFromNode, member, isInVain, true);
+        return new EdgeRequest(api, peer, clientId, session, subjects, isFromNode, member, isInVain, true, stepCount);
+    }
+
+    /** {@return this request with another {@link #stepCount}} */
+    public EdgeRequest countedAs(int steps) {
+        return new EdgeRequest(
+                api, peer, clientId, session, subjects, isFromNode, member, isInVain, isUnprepared, steps);
     }
 
     /** {@return this request with a response that is empty} */

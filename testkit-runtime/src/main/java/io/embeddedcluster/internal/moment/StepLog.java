@@ -58,6 +58,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
      *
      * @param moment the name of the request, message or effect, without its client
      * @param isWork whether such a step shows that the application works, unlike a read or a commit
+     * @param count the sum of {@link EdgeRequest#stepCount}
      * @param firstNanos the times of the first steps, as {@link System#nanoTime} has them
      */
     public record Kind(
@@ -67,7 +68,6 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
             RequestRole role,
             boolean isWork,
             boolean awaitsCommit,
-            boolean isCommit,
             int count,
             List<Long> firstNanos,
             long lastNanos) {
@@ -233,7 +233,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
             return;
         }
         Tally tally = tallies.computeIfAbsent(name, first -> new Tally(moment, form, occurrence, isWork));
-        tally.count++;
+        tally.count += occurrence.request().stepCount();
         tally.lastNanos = System.nanoTime();
         if (tally.firstNanos.size() < MOST_TIMES) {
             tally.firstNanos.add(tally.lastNanos);
@@ -258,11 +258,6 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
                 tally.first.role(),
                 tally.isWork,
                 tally.first.member().adapter().traffic().awaitsCommit(tally.first.request()),
-                tally.first
-                        .member()
-                        .adapter()
-                        .traffic()
-                        .isCommit(tally.first.request().api()),
                 tally.count,
                 List.copyOf(tally.firstNanos),
                 tally.lastNanos);

@@ -30,7 +30,7 @@ public final class SameWork {
         Stream<String> missingKinds = fresh.second().atRest().counts().keySet().stream()
                 .filter(kind -> fresh.least(run -> run.atRest().count(kind)) > 0
                         && kept.atRest().count(kind) == 0);
-        return Stream.concat(fresh.missingWorkWithoutFaults(kept.atRest()).stream(), missingKinds)
+        return Stream.concat(fresh.missingWork(kept.atRest()).stream(), missingKinds)
                 .filter(kind ->
                         !fresh.isBackground(kind) && !OF_SEQUENCE.matcher(kind).find())
                 .findFirst()

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -64,23 +63,14 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
 
     /** {@return the same, if only a share of each number is due} */
     public List<String> missingWork(Work work, LongUnaryOperator share) {
-        return missingWork(work, Work::due, share);
-    }
-
-    private List<String> missingWork(Work work, Function<Work, Map<String, Integer>> dues, LongUnaryOperator share) {
-        return dues.apply(second.atEnd()).keySet().stream()
-                .filter(kind -> !isBackground(kind) && work.count(kind) < share.applyAsLong(dueCount(kind, dues)))
+        return second.atEnd().due().keySet().stream()
+                .filter(kind -> !isBackground(kind) && work.count(kind) < share.applyAsLong(dueCount(kind)))
                 .toList();
     }
 
-    /** {@return the kinds of work of which a further run without faults has done less} */
-    public List<String> missingWorkWithoutFaults(Work work) {
-        return missingWork(work, Work::dueWithoutFaults, LongUnaryOperator.identity());
-    }
-
     /** A number counts only if both runs agree on it. */
-    private long dueCount(String kind, Function<Work, Map<String, Integer>> dues) {
-        ToLongFunction<Baseline> due = run -> dues.apply(run.atEnd()).getOrDefault(kind, 0);
+    private long dueCount(String kind) {
+        ToLongFunction<Baseline> due = run -> run.atEnd().due().getOrDefault(kind, 0);
         return least(due) == most(due) ? least(due) : Math.min(1, least(due));
     }
 

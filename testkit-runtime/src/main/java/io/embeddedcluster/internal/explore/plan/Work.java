@@ -16,31 +16,25 @@ import java.util.stream.Stream;
  *
  * @param counts by the name of their kind; also the messages of each topic and queue
  * @param due for each kind of write, delivery and effect, how many steps a complete run has at least; in the order of their first steps
- * @param dueWithoutFaults the same for a run in which nothing rolls back. Each write is due there, and any number of transactions can hold the writes
  */
-public record Work(Map<String, Integer> counts, Map<String, Integer> due, Map<String, Integer> dueWithoutFaults)
-        implements Serializable {
+public record Work(Map<String, Integer> counts, Map<String, Integer> due) implements Serializable {
 
     /** Batches and rollbacks change the number of some steps, so only the first of these steps is due. */
     public static Work of(JoinedWorld world, StepLog log) {
         List<ClusterParts> counting = world.members().stream()
                 .filter(member -> !world.messageCounts(member).isEmpty())
                 .toList();
-        Work work = new Work(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
-        List<StepLog.Kind> kinds = log.kinds();
-        // A commit is the only sign of a write that a function hides.
-        boolean seesWrites = kinds.stream().anyMatch(StepLog.Kind::awaitsCommit);
-        for (StepLog.Kind kind : kinds) {
+        Work work = new Work(new LinkedHashMap<>(), new LinkedHashMap<>());
+        for (StepLog.Kind kind : log.kinds()) {
             work.counts.put(kind.name(), kind.count());
             boolean isBatched = kind.role() == RequestRole.RECEIVES
                     || (kind.role() == RequestRole.SENDS && counting.contains(kind.member()));
             if (kind.isWork()) {
                 work.due.put(kind.name(), isBatched || kind.awaitsCommit() ? 1 : kind.count());
-                work.dueWithoutFaults.put(kind.name(), isBatched || (kind.isCommit() && seesWrites) ? 1 : kind.count());
             }
         }
         counting.forEach(member -> world.messageCounts(member)
-                .forEach((name, messages) -> Stream.of(work.counts, work.due, work.dueWithoutFaults)
+                .forEach((name, messages) -> Stream.of(work.counts, work.due)
                         .forEach(all ->
                                 all.merge(Occurrence.general(name), (int) messages.storedCount(), Integer::sum))));
         return work;

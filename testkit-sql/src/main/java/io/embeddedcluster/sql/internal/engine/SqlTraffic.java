@@ -59,11 +59,6 @@ final class SqlTraffic extends SystemTraffic {
         return WRITES.contains(request.api()) && !SqlMoment.commits(request);
     }
 
-    @Override
-    public boolean isCommit(String api) {
-        return api.equals(Verb.COMMIT.name());
-    }
-
     /** HikariCP has 500 ms, and Tomcat's pool 3 s. */
     @Override
     public Duration uncheckedTimeInPools() {

@@ -16,11 +16,13 @@ final class OpenWrites {
 
     private final Map<String, SqlStatement> plain = new LinkedHashMap<>();
     private final Map<String, SqlStatement> hidden = new LinkedHashMap<>();
+    private int plainCount;
 
     OpenWrites copy() {
         OpenWrites copy = new OpenWrites();
         copy.plain.putAll(plain);
         copy.hidden.putAll(hidden);
+        copy.plainCount = plainCount;
         return copy;
     }
 
@@ -34,6 +36,7 @@ final class OpenWrites {
         boolean isPlain = statement.verb() != Verb.DO
                 && !statement.has(Trait.HAS_NO_ARGUMENTS)
                 && (statement.verb().writes() || statement.isCall());
+        plainCount += isPlain && hasActed ? 1 : 0;
         if (plain.size() + hidden.size() == MOST_WRITES) {
             return;
         }
@@ -47,6 +50,11 @@ final class OpenWrites {
 
     boolean isEmpty() {
         return plain.isEmpty() && hidden.isEmpty();
+    }
+
+    /** {@return how many statements have written} The hidden writes of a transaction count as one, and only if it has no other write. */
+    int count() {
+        return Math.max(1, plainCount);
     }
 
     List<SqlStatement> all() {
@@ -68,5 +76,6 @@ final class OpenWrites {
     void clear() {
         plain.clear();
         hidden.clear();
+        plainCount = 0;
     }
 }

@@ -19,9 +19,11 @@ import java.util.stream.Stream;
  * @param statement the most important statement: a COMMIT, or else the first write, or else the first read
  * @param object the words after the verb in the name of the moment
  * @param committed the writes that the request makes durable
+ * @param stepCount for a COMMIT, how many statements of its transaction have written; else one
  * @param holdsLocks whether earlier statements of the transaction have locked rows
  */
-public record SqlMoment(SqlStatement statement, String object, List<SqlStatement> committed, boolean holdsLocks) {
+public record SqlMoment(
+        SqlStatement statement, String object, List<SqlStatement> committed, int stepCount, boolean holdsLocks) {
 
     /** The kind of the subjects that name the statements of a request. */
     public static final String RUNS = "statement";
@@ -64,7 +66,7 @@ public record SqlMoment(SqlStatement statement, String object, List<SqlStatement
         if (holdsLocks && statement.waitsForRows()) {
             subjects.add(SECOND_LOCK);
         }
-        return new EdgeRequest(statement.verb().name(), peer, "", 0, subjects, false);
+        return new EdgeRequest(statement.verb().name(), peer, "", 0, subjects, false).countedAs(stepCount);
     }
 
     /** {@return a request after its failure} It has committed nothing, and must not count as the usual step, so its name gets further words. */

@@ -72,10 +72,10 @@ final class Transaction {
         for (SqlStatement statement : request.statements()) {
             Verb verb = statement.verb();
             if (verb == Verb.LOGIN) {
-                return new SqlMoment(statement, "to " + link, List.of(), false);
+                return new SqlMoment(statement, "to " + link, List.of(), 1, false);
             }
             if (verb == Verb.COMMIT && !open.isEmpty()) {
-                return new SqlMoment(statement, "after " + open.words(), open.all(), holdsLocks);
+                return new SqlMoment(statement, "after " + open.words(), open.all(), open.count(), holdsLocks);
             }
             if (verb.writes() ? main == null || !main.verb().writes() : verb == Verb.SELECT && main == null) {
                 main = statement;
@@ -96,6 +96,7 @@ final class Transaction {
                                         .filter(each -> each.verb().writes() || functions.contain(each))
                                         .toList()
                                 : List.of(),
+                        1,
                         holdsLocks);
     }
 
