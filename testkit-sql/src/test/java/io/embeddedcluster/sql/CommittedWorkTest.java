@@ -39,7 +39,12 @@ class CommittedWorkTest {
 
     @ParameterizedTest
     @Tag("sql-servers")
-    @ValueSource(strings = {"insert commit insert commit", "insert rollback insert miss insert commit"})
+    @ValueSource(
+            strings = {
+                "insert commit insert commit",
+                "insert rollback insert miss insert commit",
+                "nextval insert insert commit"
+            })
     void postgresCountsAlike(String steps, World world) {
         assertThat(due(world, Sql.postgres(world, "db"), steps)).containsEntry(COMMIT, 2);
     }
@@ -49,12 +54,14 @@ class CommittedWorkTest {
         try (StepLog log = StepLog.begin(joined.moments());
                 Client client = new Client(db.jdbcUrl())) {
             client.run("create table orders (id int)");
+            client.run("create sequence ids");
             client.begin();
             for (String step : steps.split(" ", -1)) {
                 client.run(
                         switch (step) {
                             case "insert" -> "insert into orders values (1)";
                             case "miss" -> "insert into orders select id from orders where id < 0";
+                            case "nextval" -> "select nextval('ids')";
                             default -> step;
                         });
             }

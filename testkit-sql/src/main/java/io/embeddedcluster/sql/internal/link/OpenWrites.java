@@ -16,13 +16,13 @@ final class OpenWrites {
 
     private final Map<String, SqlStatement> plain = new LinkedHashMap<>();
     private final Map<String, SqlStatement> hidden = new LinkedHashMap<>();
-    private int plainCount;
+    private int writeCount;
 
     OpenWrites copy() {
         OpenWrites copy = new OpenWrites();
         copy.plain.putAll(plain);
         copy.hidden.putAll(hidden);
-        copy.plainCount = plainCount;
+        copy.writeCount = writeCount;
         return copy;
     }
 
@@ -36,7 +36,7 @@ final class OpenWrites {
         boolean isPlain = statement.verb() != Verb.DO
                 && !statement.has(Trait.HAS_NO_ARGUMENTS)
                 && (statement.verb().writes() || statement.isCall());
-        plainCount += isPlain && hasActed ? 1 : 0;
+        writeCount += isPlain && hasActed && statement.verb().writes() ? 1 : 0;
         if (plain.size() + hidden.size() == MOST_WRITES) {
             return;
         }
@@ -52,9 +52,9 @@ final class OpenWrites {
         return plain.isEmpty() && hidden.isEmpty();
     }
 
-    /** {@return how many statements have written} The hidden writes of a transaction count as one, and only if it has no other write. */
+    /** {@return how many statements have written} Calls and hidden writes count as one, and only if the transaction has no other write. */
     int count() {
-        return Math.max(1, plainCount);
+        return Math.max(1, writeCount);
     }
 
     List<SqlStatement> all() {
@@ -76,6 +76,6 @@ final class OpenWrites {
     void clear() {
         plain.clear();
         hidden.clear();
-        plainCount = 0;
+        writeCount = 0;
     }
 }
