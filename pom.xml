@@ -99,7 +99,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.5.0</archunit.version>
     <jackson.version>2.22.0</jackson.version>
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
 
     <!-- The classes that the jar contains and the tests run. A module with the build step "link" names the result of this step. -->
     <published.classes>${project.build.outputDirectory}</published.classes>
@@ -453,16 +453,17 @@
                       <exclude>META-INF/versions/*/module-info.class</exclude>
                       <exclude>META-INF/maven/**</exclude>
                       <exclude>module-info.class</exclude>
+                      <!-- These names collide. The build step "program" gives each library a folder for them. -->
+                      <exclude>LICENSE*</exclude>
+                      <exclude>NOTICE*</exclude>
+                      <exclude>META-INF/LICENSE*</exclude>
+                      <exclude>META-INF/NOTICE*</exclude>
+                      <exclude>META-INF/licenses/**</exclude>
                     </excludes>
                   </filter>
                 </filters>
                 <transformers>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                  <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                    <projectName>Embedded Cluster Testkit</projectName>
-                    <addHeader>false</addHeader>
-                  </transformer>
                   <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                     <resource>simplelogger.properties</resource>
                     <file>${maven.multiModuleProjectDirectory}/testkit-runtime/src/standalone/simplelogger.properties</file>
@@ -491,6 +492,12 @@
               </goals>
               <configuration>
                 <target>
+                  <java classname="io.embeddedcluster.codegen.ProgramLicenses" fork="true" failonerror="true">
+                    <classpath location="${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes"/>
+                    <arg file="${maven.multiModuleProjectDirectory}"/>
+                    <arg file="${project.build.directory}/${standalone.jar}"/>
+                    <arg pathref="maven.runtime.classpath"/>
+                  </java>
                   <java classname="io.embeddedcluster.codegen.ProgramJar" fork="true" failonerror="true">
                     <classpath location="${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes"/>
                     <arg file="${maven.multiModuleProjectDirectory}/testkit-runtime/src/standalone/start.sh"/>

@@ -50,6 +50,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}/build-support/licenses/asm</directory>
+        <targetPath>META-INF/licenses/asm</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -82,6 +95,12 @@
             <configuration combine.self="override">
               <outputFile>${project.build.directory}/bundle/testkit-agent.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <!-- A further library needs its license here and in testkit-runtime. -->
+                <includes>
+                  <include>org.ow2.asm:asm</include>
+                </includes>
+              </artifactSet>
               <!-- The boot class path comes before the user's own ASM. -->
               <relocations>
                 <relocation>

@@ -95,6 +95,17 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <!-- Only the program contains libraries. -->
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

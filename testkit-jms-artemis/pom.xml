@@ -62,6 +62,10 @@
           <excludeArtifactIds>pem-keystore,asn-one</excludeArtifactIds>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -61,25 +61,20 @@
               </arguments>
             </configuration>
           </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
           <execution>
-            <id>bundle</id>
-            <phase>none</phase>
+            <id>licenses</id>
+            <configuration>
+              <includeProjectDependencies>true</includeProjectDependencies>
+              <includePluginDependencies>true</includePluginDependencies>
+              <arguments>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.build.directory}/licenses</argument>
+                <argument>--packages</argument>
+                <argument>${private.packages}</argument>
+              </arguments>
+            </configuration>
           </execution>
         </executions>
-        <dependencies>
-          <dependency>
-            <groupId>io.embeddedcluster</groupId>
-            <artifactId>testkit-codegen</artifactId>
-            <version>${project.version}</version>
-          </dependency>
-        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

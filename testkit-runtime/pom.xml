@@ -101,12 +101,7 @@
         <directory>${project.basedir}/src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
+        <directory>${project.build.directory}/licenses</directory>
       </resource>
       <resource>
         <directory>${maven.multiModuleProjectDirectory}/testkit-agent/target/bundle</directory>
@@ -121,6 +116,30 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The agent's jar contains ASM. This plugin has the same version. -->
+            <id>licenses</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.embeddedcluster.codegen.ModuleLicenses</mainClass>
+              <includeProjectDependencies>false</includeProjectDependencies>
+              <includePluginDependencies>true</includePluginDependencies>
+              <additionalClasspathElements>
+                <element>${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes</element>
+              </additionalClasspathElements>
+              <arguments>
+                <argument>${maven.multiModuleProjectDirectory}</argument>
+                <argument>${project.build.directory}/licenses</argument>
+                <argument>--packages</argument>
+                <argument>org.objectweb.asm</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Never runs here. Its dependencies alone make the reactor build the build steps and the agent first. -->

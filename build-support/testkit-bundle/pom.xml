@@ -22,18 +22,10 @@
   <build>
     <resources>
       <resource>
-        <directory>${project.basedir}/src/main/resources</directory>
-      </resource>
-      <resource>
         <directory>${bundle.resources}</directory>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
+        <directory>${project.build.directory}/licenses</directory>
       </resource>
     </resources>
     <pluginManagement>
@@ -61,12 +53,55 @@
             </execution>
           </executions>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <executions>
+            <execution>
+              <id>link</id>
+              <phase>none</phase>
+            </execution>
+            <execution>
+              <!-- A module lists this plugin after the plugin that copies the jars. -->
+              <id>licenses</id>
+              <phase>generate-resources</phase>
+              <goals>
+                <goal>java</goal>
+              </goals>
+              <configuration>
+                <mainClass>io.embeddedcluster.codegen.ModuleLicenses</mainClass>
+                <includeProjectDependencies>false</includeProjectDependencies>
+                <additionalClasspathElements>
+                  <element>${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes</element>
+                </additionalClasspathElements>
+                <arguments>
+                  <argument>${maven.multiModuleProjectDirectory}</argument>
+                  <argument>${project.build.directory}/licenses</argument>
+                  <argument>--jars</argument>
+                  <argument>${bundle.folder}</argument>
+                </arguments>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>io.embeddedcluster</groupId>
+            <artifactId>testkit-codegen</artifactId>
+            <version>${project.version}</version>
+          </dependency>
+        </dependencies>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,11 +1,8 @@
 package io.embeddedcluster.codegen;
 
 import java.io.IOException;
-import java.net.JarURLConnection;
-import java.net.URL;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,16 +45,9 @@ public final class RelocateLibraries {
 
     /** {@return the classes of all jars that have this folder, by internal name} */
     private static Map<String, byte[]> classesIn(String folder) throws IOException {
-        List<URL> places =
-                Collections.list(RelocateLibraries.class.getClassLoader().getResources(folder));
-        if (places.isEmpty()) {
-            throw new IllegalArgumentException("no jar of the class path has the folder " + folder);
-        }
         Map<String, byte[]> classes = new TreeMap<>();
-        for (URL place : places) {
-            JarURLConnection connection = (JarURLConnection) place.openConnection();
-            connection.setUseCaches(false);
-            try (JarFile jar = connection.getJarFile()) {
+        for (Path file : ClassPathJars.withFolder(folder)) {
+            try (JarFile jar = new JarFile(file.toFile())) {
                 for (JarEntry entry : Collections.list(jar.entries())) {
                     String name = entry.getName();
                     if (name.startsWith(folder) && name.endsWith(SUFFIX)) {
