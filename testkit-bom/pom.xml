@@ -89,6 +89,11 @@
         <artifactId>testkit-drop-in</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-all</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
