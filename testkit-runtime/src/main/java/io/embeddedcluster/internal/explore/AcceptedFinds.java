@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.config.SavedText;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.MomentNames;
+import io.embeddedcluster.internal.moment.Wildcards;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -83,10 +84,7 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
         }
 
         private static boolean matches(String withStars, String name) {
-            return MomentNames.comparable(name)
-                    .matches(Stream.of(MomentNames.comparable(withStars).split("\\*", -1))
-                            .map(MomentNames::pattern)
-                            .collect(Collectors.joining(".*")));
+            return Wildcards.matches(MomentNames.comparable(name), MomentNames.comparable(withStars));
         }
     }
 

@@ -1,8 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes keys and client ids so that they can stand in Java code and in a command line. */
 public final class MomentNames {
@@ -14,7 +12,8 @@ public final class MomentNames {
     /** A decoder leaves the replacement character for bytes that are no UTF-8. */
     private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}\\x{FFFD}]+");
 
-    private static final String SHORT_NUMBER = "\\d{1,7}";
+    static final String SHORT_NUMBER = "\\d{1,7}";
+
     private static final String BYTES = "[bytes]";
     private static final String CUT = "[...]";
     private static final int MOST_CHARS = 80;
@@ -43,13 +42,6 @@ public final class MomentNames {
         return readable(name).replaceAll("[\"\\\\]", "?");
     }
 
-    /** {@return a regular expression for a text of a user, in which {@code #} also stands for the number of an {@link #exact} name} */
-    public static String pattern(String text) {
-        return Stream.of(text.split("#", -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining("(?:#|" + SHORT_NUMBER + ")"));
-    }
-
     /** {@return a name with a mark for its binary parts, and for an end that is cut off} */
     public static String readable(String name) {
         return BINARY.matcher(beginning(name)).replaceAll(BYTES) + (name.length() > MOST_CHARS ? CUT : "");
@@ -71,10 +63,6 @@ public final class MomentNames {
 
     /** {@return whether the name of a moment has a part that a user has written in either form} */
     public static boolean contains(String moment, String part) {
-        return moment.contains(part)
-                || (!part.contains(CUT)
-                        && Pattern.compile(pattern(comparable(part)))
-                                .matcher(comparable(moment))
-                                .find());
+        return moment.contains(part) || (!part.contains(CUT) && Wildcards.occursIn(comparable(moment), comparable(part)));
     }
 }

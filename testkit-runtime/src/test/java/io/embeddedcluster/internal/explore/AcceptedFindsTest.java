@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -88,6 +89,33 @@ class AcceptedFindsTest {
                 .isFalse();
         assertThat(finds.has("shop.MailTest#mails[2]", planned("outage", "PUBLISH"), FindKind.LOST))
                 .isTrue();
+    }
+
+    /** A matcher that backtracks would need years. */
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "*1", "#", "*#"})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void lineWithManyWildcardsGetsItsAnswer(String wildcard) throws IOException {
+        AcceptedFinds finds =
+                read("*: outage at SET " + wildcard.repeat(30) + "! because it is rare", StandardCharsets.UTF_8);
+        String moment = "SET " + "1".repeat(100);
+
+        assertThat(finds.has(TEST, planned("outage", moment + "?"), FindKind.LOST))
+                .isFalse();
+        assertThat(finds.has(TEST, planned("outage", moment + "!"), FindKind.LOST))
+                .isTrue();
+    }
+
+    @Test
+    void onlyStarsAndNumberSignsAreWildcards() throws IOException {
+        String key = "(a|b)+ \\E[x] ^$.{2} \uD83D\uDC22";
+        AcceptedFinds finds = read(
+                "*".repeat(20_000) + ": outage at GET " + key + " because it is rare", StandardCharsets.UTF_8);
+
+        assertThat(finds.has(TEST, planned("outage", "GET " + key), FindKind.LOST))
+                .isTrue();
+        assertThat(finds.has(TEST, planned("outage", "GET " + key.replace('.', ',')), FindKind.LOST))
+                .isFalse();
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The names of moments. */
 class OccurrenceTest {
@@ -48,5 +49,15 @@ class OccurrenceTest {
 
         assertNames(longest, longest, longest);
         assertNames(longest + "k", longest + "[...]", longest);
+    }
+
+    /** A matcher that backtracks would need years. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void partWithManyNumberSignsGetsItsAnswer() {
+        String moment = "SET " + "1".repeat(100);
+
+        assertThat(MomentNames.contains(moment, "#".repeat(30) + "!")).isFalse();
+        assertThat(MomentNames.contains(moment, "#".repeat(30))).isTrue();
     }
 }
