@@ -684,6 +684,11 @@
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <!-- This JVM lives for seconds, so its second compiler would cost more than it saves. -->
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+UseSerialGC</option>
+            </additionalJOptions>
             <notimestamp>true</notimestamp>
             <detectLinks>false</detectLinks>
             <detectOfflineLinks>false</detectOfflineLinks>
@@ -840,10 +845,13 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <showWarnings>true</showWarnings>
+                <!-- Only through this interface does javac read -XDprocloader. -->
+                <forceLegacyJavacApi>true</forceLegacyJavacApi>
                 <failOnWarning>${build.failOnWarning}</failOnWarning>
                 <compilerArgs>
                   <arg>${compiler.lint}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDprocloader=io.embeddedcluster.codegen.SharedLintLoader</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=io.embeddedcluster.junit5.ClusterResource</arg>
                 </compilerArgs>
@@ -868,6 +876,7 @@
                     <compilerArgs combine.self="override">
                       <arg>${compiler.lint}</arg>
                       <arg>-XDcompilePolicy=simple</arg>
+                      <arg>-XDprocloader=io.embeddedcluster.codegen.SharedLintLoader</arg>
                       <arg>--should-stop=ifError=FLOW</arg>
                       <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:OFF</arg>
                     </compilerArgs>
