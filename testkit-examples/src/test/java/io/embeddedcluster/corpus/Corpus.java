@@ -3,7 +3,13 @@ package io.embeddedcluster.corpus;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.embeddedcluster.corpus.Ledger.Measure;
+import io.embeddedcluster.internal.explore.Summary;
+import io.embeddedcluster.internal.explore.SummaryFile;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.support.ExplorationFiles;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
@@ -13,12 +19,15 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The entries that the tests of the corpus run. {@code -Dcorpus=Commit} selects the entries whose full names match this pattern. {@code
- * -Dcorpus.tries=20} sets how often a twin and the printed code run.
+ * -Dcorpus.turn=7} selects the few entries that have this turn. {@code -Dcorpus.tries=20} sets how often a twin and the printed code run.
  */
 final class Corpus {
 
     static final String ENTRIES = "io.embeddedcluster.corpus.Corpus#entries";
     static final int TRIES = Integer.getInteger("corpus.tries", 1);
+
+    /** After so many turns, each entry has had the whole search. */
+    static final int TURNS = 32;
 
     private static final Pattern HARM = Pattern.compile("^ *([A-Z]+) {2}\\S", Pattern.MULTILINE);
 
@@ -26,13 +35,38 @@ final class Corpus {
 
     static List<Class<?>> entries() {
         Pattern wanted = Pattern.compile(System.getProperty("corpus", ""));
+        Integer turn = Integer.getInteger("corpus.turn");
+        return (turn == null ? all() : inTurn(turn))
+                .stream().filter(entry -> wanted.matcher(entry.getName()).find()).toList();
+    }
+
+    static List<Class<?>> inTurn(int turn) {
+        List<Class<?>> all = all();
+        return all.stream().filter(entry -> all.indexOf(entry) % TURNS == turn % TURNS).toList();
+    }
+
+    static List<Class<?>> all() {
         return ReflectionSupport.findAllClassesInPackage(
                         Entry.class.getPackageName(),
                         type -> Entry.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers()),
-                        name -> wanted.matcher(name).find())
+                        name -> true)
                 .stream()
                 .sorted(Comparator.comparing(Class::getName))
                 .toList();
+    }
+
+    /** {@return a name such as {@code kafka.OwnRetries}} */
+    static String name(Class<?> entry) {
+        return entry.getName().substring(Entry.class.getPackageName().length() + 1);
+    }
+
+    /** {@return the cases of the last exploration of an entry, without the cases that spare the input of the test} */
+    static List<Summary.Row> lastCases(Class<?> entry) throws IOException {
+        List<Summary.Row> rows = new ArrayList<>();
+        for (Path file : ExplorationFiles.of(entry)) {
+            rows.addAll(SummaryFile.read(file).rows());
+        }
+        return rows.stream().filter(row -> row.result() != Result.SPARED).toList();
     }
 
     /** {@return the parameters of a {@link PlainRun} with the code of the last find} Without a find, it aborts the test. */

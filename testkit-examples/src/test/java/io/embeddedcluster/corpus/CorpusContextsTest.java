@@ -21,11 +21,10 @@ class CorpusContextsTest {
         List<String> withKeptContext =
                 Corpus.harms(Ledger.text(entry, Measure.FIND).orElseThrow());
 
-        List<Throwable> finds = Outcome.inNewContexts(entry, Variant.WRONG).failures();
+        Outcome wrong = Outcome.inNewContexts(entry, Variant.WRONG);
 
-        assertThat(finds)
-                .flatMap(find -> Corpus.harms(String.valueOf(find.getMessage())))
-                .hasSameSizeAs(finds)
+        assertThat(wrong.harms())
+                .hasSameSizeAs(wrong.failures())
                 .isEqualTo(withKeptContext);
         assertThat(Outcome.inNewContexts(entry, Variant.CORRECT).failures()).isEmpty();
     }

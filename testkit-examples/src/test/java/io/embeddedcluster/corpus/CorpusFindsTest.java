@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Explores each wrong application with the defaults. The entries take turns at the {@link Cores}. */
+/** Explores each wrong application with the defaults. The entries take turns at the {@link Cores}. {@code -Dcorpus.record} writes each {@link RecordedFind}. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("soak")
 class CorpusFindsTest {
@@ -24,7 +24,8 @@ class CorpusFindsTest {
     @ParameterizedTest
     @MethodSource(Corpus.ENTRIES)
     void wrongApplicationIsFound(Class<?> entry) throws IOException {
-        List<String> finds = Outcome.of(entry, Variant.WRONG, Map.of()).failures().stream()
+        Outcome search = Outcome.of(entry, Variant.WRONG, Map.of());
+        List<String> finds = search.failures().stream()
                 .map(failure -> String.valueOf(failure.getMessage()))
                 .toList();
 
@@ -34,6 +35,9 @@ class CorpusFindsTest {
                 .findFirst()
                 .orElse("no");
         Ledger.add(entry, Measure.FIND, seconds, finds);
+        if (System.getProperty("corpus.record") != null) {
+            RecordedFind.record(entry, search);
+        }
         if (Boolean.getBoolean("corpus.allowsMisses")) {
             assumeThat(finds)
                     .as("CorpusFiguresTest judges the number of misses")

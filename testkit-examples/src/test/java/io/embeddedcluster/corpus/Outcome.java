@@ -30,6 +30,11 @@ record Outcome(EngineExecutionResults results) {
         return execute(entry, variant, Map.of("embeddedcluster.explore.context", "fresh"), false);
     }
 
+    /** Explores only the cases whose names match a regular expression, in the plan or beyond it. */
+    static Outcome ofCases(Class<?> entry, Variant variant, String names) {
+        return execute(entry, variant, Map.of(ExplorationSpec.CASES, names, ExplorationSpec.BEYOND_PLAN, "true"), false);
+    }
+
     /** Explores a twin as a later build does, which begins with the unconfirmed failures and the untried cases of the last exploration. */
     static Outcome ofLaterBuild(Class<?> entry) {
         return execute(entry, Variant.CORRECT, Map.of(), true);
@@ -59,6 +64,13 @@ record Outcome(EngineExecutionResults results) {
                 .map(event -> event.getRequiredPayload(TestExecutionResult.class)
                         .getThrowable()
                         .orElseThrow())
+                .toList();
+    }
+
+    /** {@return the first word of each find, such as {@code LOST}} */
+    List<String> harms() {
+        return failures().stream()
+                .flatMap(find -> Corpus.harms(String.valueOf(find.getMessage())).stream())
                 .toList();
     }
 

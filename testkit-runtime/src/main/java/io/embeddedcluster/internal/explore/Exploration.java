@@ -170,7 +170,8 @@ public record Exploration(
     }
 
     private boolean isWanted(Case planned) {
-        return unrequested()
+        return spec.caseNames().test(planned.name())
+                && unrequested()
                         .noneMatch(name -> planned.aims().stream()
                                 .anyMatch(aim -> aim.fault().equals(name)))
                 && Stream.concat(spec.except().stream(), spec.exceptAnywhere().stream())

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
  * @param endsAtFirstFind for the demo and the corpus
  * @param endsWithPlan whether the search leaves out the cases for the time that is left
  * @param records the file for each {@link SavedCase}
+ * @param caseNames accepts the name of each case that may run
  */
 public record ExplorationSpec(
         String test,
@@ -36,7 +39,8 @@ public record ExplorationSpec(
         boolean endsWithPlan,
         Failures failures,
         AcceptedFinds accepted,
-        Optional<Path> records) {
+        Optional<Path> records,
+        Predicate<String> caseNames) {
 
     /** The setting for the limit, in seconds. */
     public static final String SECONDS = "embeddedcluster.explore.seconds";
@@ -52,6 +56,9 @@ public record ExplorationSpec(
 
     /** The key with which the corpus asks for {@link #records}. It is no setting of users. */
     public static final String RECORDS = "io.embeddedcluster.internal.explore.records";
+
+    /** The key with which the corpus gives a regular expression for {@link #caseNames}. It is no setting of users. */
+    public static final String CASES = "io.embeddedcluster.internal.explore.cases";
 
     /** The setting for the {@link Failures}. */
     public static final String FAIL = "embeddedcluster.explore.fail";
@@ -84,7 +91,8 @@ public record ExplorationSpec(
                 true,
                 Failures.DEFAULT,
                 AcceptedFinds.NONE,
-                Optional.empty());
+                Optional.empty(),
+                name -> true);
     }
 
     /**
@@ -114,7 +122,8 @@ public record ExplorationSpec(
                 Boolean.getBoolean(ONLY_PLAN) && settings.apply(BEYOND_PLAN).isEmpty(),
                 settings.apply(FAIL).map(Failures::parse).orElse(Failures.DEFAULT),
                 accepted,
-                settings.apply(RECORDS).map(Path::of));
+                settings.apply(RECORDS).map(Path::of),
+                Pattern.compile(settings.apply(CASES).orElse(".*"), Pattern.DOTALL).asMatchPredicate());
     }
 
     private static List<String> also(List<String> ofTest, String setting) {
