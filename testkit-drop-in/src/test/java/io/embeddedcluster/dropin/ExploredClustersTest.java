@@ -37,6 +37,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** The switch explores each cluster that a test uses. A builder or a container can start the cluster, for one test or for many. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredClustersTest {
     private static final String OTHER_FAULTS = "GET,DEL,close-,late-,outage,restart-,loading,then";

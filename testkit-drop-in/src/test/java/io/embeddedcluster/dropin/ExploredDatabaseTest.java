@@ -46,6 +46,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** The switch explores a service with Kafka and a database that outlasts its runs. The tests know nothing of the testkit. */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 @SuppressWarnings("deprecation") // Testcontainers 2 has moved the container.
 class ExploredDatabaseTest {

@@ -20,6 +20,7 @@ import redis.clients.jedis.params.SetParams;
 
 /** A call that comes late can do legal work, so the summary only shows such a failure. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredLatenessTest {
     private static final String OTHER_FAULTS = "close-,outage,restart-,loading,then,";

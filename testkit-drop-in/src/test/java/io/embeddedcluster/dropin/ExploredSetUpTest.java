@@ -18,6 +18,7 @@ import redis.clients.jedis.Jedis;
 
 /** An application can start with its container, before the test method. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredSetUpTest {
 

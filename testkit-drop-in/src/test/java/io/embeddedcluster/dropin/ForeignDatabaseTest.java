@@ -44,6 +44,7 @@ import redis.clients.jedis.Jedis;
 
 /** An unchanged test borrows a row of the developer's own database, and puts it back. An exploration must leave this row as it was. */
 @Timeout(900)
+@Tag("explores")
 @Tag("slow")
 @SuppressWarnings("deprecation") // Testcontainers 2 has moved the container.
 class ForeignDatabaseTest {

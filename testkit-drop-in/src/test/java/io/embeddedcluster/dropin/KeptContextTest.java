@@ -60,6 +60,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** A worker keeps a Spring context only if this changes no result. */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 @SuppressWarnings("deprecation") // Testcontainers 2 has moved the container.
 class KeptContextTest {

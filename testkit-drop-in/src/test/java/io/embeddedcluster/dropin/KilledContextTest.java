@@ -32,6 +32,7 @@ import org.testcontainers.kafka.KafkaContainer;
 
 /** The switch kills the application of a Spring test that knows nothing of the testkit. */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 class KilledContextTest {
     private static final String ALL_BUT_KILLS =

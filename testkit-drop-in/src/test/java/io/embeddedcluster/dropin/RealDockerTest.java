@@ -37,6 +37,7 @@ import org.testcontainers.images.builder.Transferable;
 
 /** A container goes to Docker if the testkit does not serve it. A small server stands in for Docker, and notes its requests. */
 @Timeout(120)
+@Tag("explores")
 @Tag("slow")
 @Tag("versions")
 class RealDockerTest {

@@ -18,6 +18,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 /** The steps of {@code docs/tutorial.md} that must fail. The steps that must pass are the tests below the package {@code tutorial}. */
 @Tutorial
 @Timeout(600)
+@Tag("explores")
 class TutorialTest {
     static final String ALL_BUT_THE_EXPULSION =
             "lose-,close-,late-,outage,restart-,context,then,of topic,shipments,add-,IDLE,LOGIN";

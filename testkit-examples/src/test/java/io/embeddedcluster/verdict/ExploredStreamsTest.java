@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** No run meets the store that Kafka Streams has left in its default {@code state.dir}. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredStreamsTest {
 

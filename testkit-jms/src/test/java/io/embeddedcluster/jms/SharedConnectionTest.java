@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An exploration knows the sender of a message, although the test and the application share a connection. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class SharedConnectionTest {
 

@@ -25,6 +25,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** An application that has committed its input, and waits before it sends its output again, is silent while no consumer has anything to read. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExploredBackoffTest {
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** How an exploration without instances guesses which Kafka clients belong to the test. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExploredClientsTest {
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** An exploration separates the sends of the test from the sends of the application, also on one topic. */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 @SuppressWarnings("FutureReturnValueIgnored") // Only a sender that ignores its result can lose a record unnoticed.
 class ExploredSendersTest {

@@ -20,6 +20,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Each run waits for the default {@code delivery.timeout.ms} of two minutes. In real time, the runs would outlast the deadline of this test. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredTimeoutTest {
 

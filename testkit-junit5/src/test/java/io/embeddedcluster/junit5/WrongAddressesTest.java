@@ -30,6 +30,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** An exploration refuses an instance whose clients bypass its ports. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class WrongAddressesTest {
 

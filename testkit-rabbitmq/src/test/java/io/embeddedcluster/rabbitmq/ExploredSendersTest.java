@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** An exploration knows to which side a connection belongs. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredSendersTest {
 

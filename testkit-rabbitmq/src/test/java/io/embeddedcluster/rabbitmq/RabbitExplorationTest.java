@@ -28,6 +28,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Explorations with RabbitMQ alone. The corpus in {@code testkit-examples} shows what else they find. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class RabbitExplorationTest {
 

@@ -21,6 +21,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.junit.jupiter.api.Tag;
 
 /** Correct applications whose clients keep their timers of half a minute. An exploration must report nothing. */
+@Tag("explores")
 @Tag("comparison")
 @EmbeddedRocketMq(replicasPerGroup = 2, topics = "orders", config = "allAckInSyncStateSet=true")
 class DefaultClientsTest {

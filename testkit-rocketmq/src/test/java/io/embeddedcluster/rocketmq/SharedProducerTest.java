@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** An exploration knows the sender of a message, although the test and the application share a producer. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 @Isolated("a cold client must load its classes within the 3 s of its first request")
 class SharedProducerTest {

@@ -28,6 +28,7 @@ import org.springframework.test.context.TestPropertySource;
 
 /** A bean subscribes to its queue while the application context starts. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredContextStartTest {
 

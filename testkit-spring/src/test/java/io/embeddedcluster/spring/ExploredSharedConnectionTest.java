@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Import;
 
 /** The test sends through the connection of the application's listener, as Spring does by default, and the application keeps its work in memory. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredSharedConnectionTest {
     private static final List<String> DEPOSITS = List.of("first", "second", "third");

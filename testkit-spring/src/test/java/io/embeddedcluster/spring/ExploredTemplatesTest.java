@@ -38,6 +38,7 @@ import org.springframework.kafka.core.KafkaTemplate;
  * it with the fourth. At last, the test sends to {@code refunds}.
  */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 @Isolated("an exploration closes contexts in Spring's cache, which all classes of a JVM share")
 class ExploredTemplatesTest {

@@ -39,6 +39,7 @@ import org.springframework.messaging.handler.annotation.Header;
 
 /** An exploration kills the listeners of each system in the middle of their work. Only a listener that confirms too early loses an order. */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 @Isolated("an exploration closes contexts in Spring's cache, which all classes of a JVM share")
 class KilledListenersTest {

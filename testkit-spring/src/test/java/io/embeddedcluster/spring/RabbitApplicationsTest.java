@@ -36,6 +36,7 @@ import org.springframework.messaging.handler.annotation.Header;
 
 /** Applications with Spring AMQP as instances that a test kills, and in an exploration. */
 @Isolated("an exploration closes contexts in Spring's cache, which all classes of a JVM share")
+@Tag("explores")
 class RabbitApplicationsTest {
 
     private static void send(Channel shop, String order) throws IOException {

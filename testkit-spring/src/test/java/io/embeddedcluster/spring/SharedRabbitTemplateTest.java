@@ -17,6 +17,7 @@ import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 
 /** An exploration knows the sender of a message, although the test and the application share a template that is no bean. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class SharedRabbitTemplateTest {
 

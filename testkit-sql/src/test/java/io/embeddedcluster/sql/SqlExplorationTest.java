@@ -40,6 +40,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A shop with one mistake at a time, and without a mistake. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 @Isolated
 class SqlExplorationTest {

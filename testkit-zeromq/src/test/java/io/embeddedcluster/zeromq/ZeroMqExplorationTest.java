@@ -35,6 +35,7 @@ import org.zeromq.ZMQ;
 
 /** Explorations and storms with a link alone. The corpus in {@code testkit-examples} shows what else explorations find. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ZeroMqExplorationTest {
 

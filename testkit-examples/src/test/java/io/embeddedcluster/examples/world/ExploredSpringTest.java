@@ -26,6 +26,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 
 /** The setting that explores ordinary tests, with a Spring test and two systems. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExploredSpringTest {
 

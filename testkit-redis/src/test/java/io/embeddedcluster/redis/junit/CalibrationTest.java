@@ -35,6 +35,7 @@ import redis.clients.jedis.Jedis;
 
 /** A test that cannot run in the fastest way runs in the next simpler way, and its summary says why. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class CalibrationTest {
 

@@ -20,6 +20,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** The results that let an exploration pass or fail. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExplorationResultTest {
     private static final String FAIL = "embeddedcluster.explore.fail=";

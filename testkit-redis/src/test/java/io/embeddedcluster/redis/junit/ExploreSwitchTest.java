@@ -28,6 +28,7 @@ import redis.clients.jedis.RedisClient;
 
 /** The setting that explores ordinary tests. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExploreSwitchTest {
 

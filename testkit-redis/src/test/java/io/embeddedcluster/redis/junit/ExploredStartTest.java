@@ -22,6 +22,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** A start may fail with an error. It must not report success with half of its state. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class ExploredStartTest {
 

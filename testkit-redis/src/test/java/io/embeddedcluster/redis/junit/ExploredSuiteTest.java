@@ -25,6 +25,7 @@ import redis.clients.jedis.Jedis;
 
 /** The explorations of a build share their finds and their time. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExploredSuiteTest {
     private static final String ON = "embeddedcluster.explore=true";

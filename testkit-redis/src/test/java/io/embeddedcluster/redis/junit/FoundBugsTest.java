@@ -34,6 +34,7 @@ import redis.clients.jedis.params.SetParams;
 
 /** A bug is found however its test waits and fails, and whatever else the application does. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class FoundBugsTest {
     private static final String ONLY_LOST_ANSWERS =

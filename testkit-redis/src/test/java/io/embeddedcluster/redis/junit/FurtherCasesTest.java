@@ -31,6 +31,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** The cases that the runs without faults do not suggest at first sight. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class FurtherCasesTest {
 

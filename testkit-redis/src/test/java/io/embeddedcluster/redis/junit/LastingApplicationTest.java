@@ -18,6 +18,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** An application outlives the runs of an exploration, as in a static field. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 @Isolated("the switch explores each cluster of the JVM")
 class LastingApplicationTest {

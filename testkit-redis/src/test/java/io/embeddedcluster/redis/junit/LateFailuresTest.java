@@ -26,6 +26,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** An instance fails after the testkit has observed a run, and before the world has closed. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class LateFailuresTest {
 

@@ -28,6 +28,7 @@ import redis.clients.jedis.params.SetParams;
 
 /** An outage outlasts the wait of each of these tests, which is ten seconds. */
 @Timeout(300)
+@Tag("explores")
 @Tag("comparison")
 class LongOutageTest {
 

@@ -33,6 +33,7 @@ import redis.clients.jedis.params.SetParams;
 
 /** A correct application is not blamed, and the summary gives the true reason for each case without a result. */
 @Timeout(600)
+@Tag("explores")
 @Tag("slow")
 class NoFalseAlarmTest {
     private static final String NO_PAIRS = "embeddedcluster.explore.except=then";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** The console shows one line of progress, each find, and the summary. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 @Isolated("replaces the standard output")
 class QuietExplorationTest {

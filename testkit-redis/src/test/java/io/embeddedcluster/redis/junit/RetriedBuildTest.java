@@ -25,6 +25,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A retry of the build undoes no result of an exploration. The script {@code .ci/retries} does the same with the real Surefire. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class RetriedBuildTest {
 

@@ -42,6 +42,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Neither the way in which a test waits nor the length of its wait changes a result. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class WaitsUntilRestTest {
 

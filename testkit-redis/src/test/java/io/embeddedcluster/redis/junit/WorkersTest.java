@@ -40,6 +40,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Most runs take place in workers, and some in the test's own JVM. */
 @Timeout(300)
+@Tag("explores")
 class WorkersTest {
 
     private static final String TWO = "embeddedcluster.explore.workers=2";

@@ -54,7 +54,7 @@ final class RealRedis implements AutoCloseable {
                     .start();
         } catch (IOException e) {
             deleteFolder();
-            throw new IOException(command.get(0) + " is not on the PATH; '.ci/run comparisons' installs it", e);
+            throw new IOException(command.get(0) + " is not on the PATH; '.ci/run deep comparisons' installs it", e);
         }
     }
 

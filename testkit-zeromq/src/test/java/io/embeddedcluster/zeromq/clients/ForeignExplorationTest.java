@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The program explores a test in Python. To be short, the exploration only loses requests. */
+@Tag("explores")
 @Tag("zeromq-clients")
 @Tag("comparison")
 @Timeout(180)

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
+@Tag("explores")
 @Tag("comparison")
 @Isolated("the demo waits in real time, and the simulations beside it would take the processors")
 class ExploreDemoTest {

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands {@code explore} and {@code merge}, with a test that runs in another process. */
 @Timeout(300)
+@Tag("explores")
 @Tag("slow")
 class ExploreCommandTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class KafkaJsTest {
 
-    /** The folder in which {@code .ci/run} installs it. */
+    /** The folder in which {@code .ci/tools} installs it. */
     private static final String MODULES =
             "NODE_PATH=" + Path.of("target", "node", "node_modules").toAbsolutePath();
 

@@ -20,7 +20,7 @@ class RedisClientsTest {
     /** Debian's Python, which uses Debian's packages. The path may contain a different Python first. */
     private static final String PYTHON = "/usr/bin/python3";
 
-    /** The folder in which {@code .ci/run} installs ioredis. */
+    /** The folder in which {@code .ci/tools} installs ioredis. */
     private static final String MODULES =
             "NODE_PATH=" + Path.of("target", "node", "node_modules").toAbsolutePath();
 
