@@ -29,6 +29,16 @@ public record ConfigDefinition(
         return value;
     }
 
+    /** {@return whether a text is no number, or no truth value, although the type needs it} A number that is only too large has the right kind. */
+    boolean hasWrongKind(String text) {
+        try {
+            Object unusedValue = type.parse(text.strip());
+            return false;
+        } catch (IllegalArgumentException e) {
+            return type == ConfigType.BOOLEAN || !text.strip().matches("\\d+");
+        }
+    }
+
     private InvalidConfigException invalid(String value, @Nullable String complaint) {
         return new InvalidConfigException("Invalid value " + value + " for configuration " + name + ": " + complaint);
     }

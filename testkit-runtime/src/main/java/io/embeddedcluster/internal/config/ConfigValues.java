@@ -39,7 +39,10 @@ public final class ConfigValues implements ConfigReader {
             try {
                 definition.parse(text);
             } catch (InvalidConfigException e) {
-                throw new IllegalArgumentException(e.getMessage() + " (allowed: " + definition.allowed() + ")", e);
+                String message = e.getMessage() + " (allowed: " + definition.allowed() + ")";
+                throw definition.hasWrongKind(text)
+                        ? new WrongInputException(message, e)
+                        : new IllegalArgumentException(message, e);
             }
         });
         SortedMap<String, Object> values = new TreeMap<>();

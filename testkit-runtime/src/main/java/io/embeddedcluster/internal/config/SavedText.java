@@ -12,7 +12,10 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Decodes text as editors and shells save it. Editors on Windows write a byte order mark, and PowerShell can write UTF-16. */
@@ -22,6 +25,8 @@ public final class SavedText {
     public static final char UNREADABLE = '\uFFFD';
 
     private static final byte[] UTF_8_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
+
+    private static final Pattern HIDDEN = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}&&[^ \\t]]");
 
     private SavedText() {}
 
@@ -48,6 +53,28 @@ public final class SavedText {
                             + " is not valid in UTF-8 (expected: a file that is saved as UTF-8)");
         }
         return new String(used, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Refuses a character that an editor hides, or shows as a space or as the end of a line. A server takes it for a part of a word.
+     *
+     * @param place names the file and the line
+     * @param text a part of one line
+     * @throws WrongInputException if the text has such a character
+     */
+    public static void requireVisible(String place, String text) {
+        Matcher hidden = HIDDEN.matcher(text);
+        if (hidden.find()) {
+            int character = hidden.group().codePointAt(0);
+            throw new WrongInputException(place + ": "
+                    + (character == '\r'
+                            ? "a carriage return without a line feed, which does not end the line (expected: LF or CRLF)"
+                            : String.format(
+                                    Locale.ROOT,
+                                    "the invisible character U+%04X, %s (expected: a plain space, or a value in single quotes)",
+                                    character,
+                                    Character.getName(character))));
+        }
     }
 
     /** {@return the number of bytes before the first invalid byte} */
