@@ -146,7 +146,7 @@ public final class RabbitConfig {
 
     /** {@return the name of the cluster} */
     public String clusterName() {
-        return values.stringValue(CLUSTER_NAME);
+        return text(CLUSTER_NAME);
     }
 
     /** {@return the longest time from a delivery to its acknowledgement} */
@@ -156,17 +156,22 @@ public final class RabbitConfig {
 
     /** {@return the user that exists from the start} */
     public String user() {
-        return values.stringValue("default_user");
+        return text("default_user");
     }
 
     /** {@return the password of the {@link #user}} */
     public String password() {
-        return values.stringValue("default_pass");
+        return text("default_pass");
     }
 
     /** {@return the virtual host that exists from the start} */
     public String virtualHost() {
-        return values.stringValue("default_vhost");
+        return text("default_vhost");
+    }
+
+    /** A value in quotes keeps the spaces at its ends. */
+    private String text(String name) {
+        return values.explicit(name).orElseGet(() -> values.stringValue(name));
     }
 
     /** {@return the type of a queue that neither its client nor its virtual host has chosen} */

@@ -6,6 +6,7 @@ import io.embeddedcluster.rabbitmq.internal.topology.MirrorPolicy;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
 import io.embeddedcluster.rabbitmq.internal.topology.RabbitRelease;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,17 @@ public final class UnsupportedParts {
         } catch (InvalidInputException broken) {
             throw new IllegalArgumentException("definitions: " + broken.sentence(), broken);
         }
+    }
+
+    /** {@return whether the refusal of a file can come from a part that the nodes lack, and not from a mistake} */
+    public static boolean canExplain(String json, RabbitConfig config, String refusal) {
+        List<String> parts = new ArrayList<>();
+        try {
+            new UnsupportedParts(Fields.parse(json), config, parts::add).removeAll();
+        } catch (InvalidInputException broken) {
+            return false;
+        }
+        return !parts.isEmpty() || refusal.contains("the testkit");
     }
 
     private void removeAll() {

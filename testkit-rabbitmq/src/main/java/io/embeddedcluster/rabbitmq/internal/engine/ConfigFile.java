@@ -1,5 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
+import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +21,13 @@ public record ConfigFile(Map<String, String> settings) {
 
     /** Observed with 4.2.5: {@code #} begins a comment, also within double quotes. Single quotes have no escapes, and can hold several lines. */
     private static final Pattern LINE = Pattern.compile(
-            "\\G\\x{FEFF}?[ \\t]*(?:([\\w-]+(?:\\\\?\\.[\\w-]+)*)[ \\t]*=[ \\t]*"
-                    + "(?>'''\\s*(.*?)\\s*'''|'([^']*)'|([^#'\\s](?:[^#\\r\\n]*[^#\\s])?)))?[ \\t]*(?:#[^\\n]*)?\\r?\\n",
+            "\\G[ \\t]*(?:(?<name>[\\w-]+(?:\\\\?\\.[\\w-]+)*)[ \\t]*=[ \\t]*"
+                    + "(?>'''[\\r\\n]*(?<long>.*?)[\\r\\n]*'''|'(?<quoted>[^']*)'|(?<plain>[^#'\\s](?:[^#\\r\\n]*[^#\\s])?)))?"
+                    + "[ \\t]*(?:#[^\\r\\n]*)?\\r?\\n",
             Pattern.DOTALL);
+
+    /** RabbitMQ also reads a line that includes a further file, and a value that begins with a single quote and has no second quote. */
+    private static final Pattern ONLY_OF_RABBITMQ = Pattern.compile("\\s*include\\s[^=]*|[^=']+=\\s*'[^']*");
 
     private static final List<String> PATHS_OF_DEFINITIONS =
             List.of("load_definitions", "management.load_definitions", "definitions.local.path");
@@ -38,22 +44,34 @@ public record ConfigFile(Map<String, String> settings) {
     /**
      * Reads the text of a file. Of two lines with one name, the later line counts.
      *
-     * @throws IllegalArgumentException if a line is malformed
+     * @throws IllegalArgumentException if a line is malformed, or if RabbitMQ would read it otherwise than an editor shows it
      */
     public static ConfigFile parse(String location, String text) {
         Map<String, String> settings = new TreeMap<>();
-        Matcher line = LINE.matcher(text + "\n");
-        for (int end = 0; end <= text.length(); end = line.end()) {
+        // The added line feed must not hide a carriage return at the end.
+        String lines = text.replaceFirst("\\A\\x{FEFF}", "") + (text.endsWith("\r") ? "#\n" : "\n");
+        Matcher line = LINE.matcher(lines);
+        long number = 1;
+        for (int end = 0; end < lines.length(); end = line.end()) {
+            String place = "configFile: line " + number + " of " + location;
             if (!line.find()) {
-                long number = text.substring(0, end).lines().count() + 1;
-                throw new IllegalArgumentException(
-                        "configFile: line " + number + " of " + location + " (expected: name = value)");
+                throw malformed(place, lines.substring(end, lines.indexOf('\n', end)));
             }
-            Stream.of(line.group(2), line.group(3), line.group(4))
+            SavedText.requireVisible(place, Objects.toString(line.group("plain"), ""));
+            Stream.of(line.group("long"), line.group("quoted"), line.group("plain"))
                     .filter(Objects::nonNull)
-                    .forEach(value -> settings.put(line.group(1), value));
+                    .forEach(value -> settings.put(line.group("name"), value));
+            number += line.group().chars().filter(sign -> sign == '\n').count();
         }
         return new ConfigFile(settings);
+    }
+
+    private static IllegalArgumentException malformed(String place, String line) {
+        SavedText.requireVisible(place, line.replaceFirst("\r\\z", ""));
+        String message = place + " (expected: name = value)";
+        return ONLY_OF_RABBITMQ.matcher(line).matches()
+                ? new IllegalArgumentException(message)
+                : new WrongInputException(message);
     }
 
     /**

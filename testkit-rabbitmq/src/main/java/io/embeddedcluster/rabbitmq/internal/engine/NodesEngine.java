@@ -4,6 +4,7 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -23,6 +24,7 @@ import io.embeddedcluster.rabbitmq.internal.cluster.NodeSetup;
 import io.embeddedcluster.rabbitmq.internal.definitions.Definitions;
 import io.embeddedcluster.rabbitmq.internal.definitions.Fields;
 import io.embeddedcluster.rabbitmq.internal.definitions.InvalidInputException;
+import io.embeddedcluster.rabbitmq.internal.definitions.UnsupportedParts;
 import io.embeddedcluster.rabbitmq.internal.management.ApiResponse;
 import io.embeddedcluster.rabbitmq.internal.message.Promise;
 import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
@@ -129,7 +131,10 @@ public final class NodesEngine extends RabbitEngine {
         }
         live.await("all nodes have the definitions", () -> refusal.isDone() && haveOneTopology());
         refusal.join().ifPresent(error -> {
-            throw new IllegalArgumentException("definitions: " + error.sentence());
+            String message = "definitions: " + error.sentence();
+            throw UnsupportedParts.canExplain(json, config(), message)
+                    ? new IllegalArgumentException(message)
+                    : new WrongInputException(message);
         });
     }
 
