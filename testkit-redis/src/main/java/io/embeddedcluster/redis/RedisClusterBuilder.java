@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.redis.internal.command.AnnouncedAddress;
 import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.command.RenamedCommands;
 import io.embeddedcluster.redis.internal.command.Settings;
@@ -217,7 +218,18 @@ public final class RedisClusterBuilder {
     public RedisCluster start() {
         SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
-        if (engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings)).equals(RedisProgram.REAL)) {
+        boolean isReal = engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings))
+                .equals(RedisProgram.REAL);
+        if (isCluster && (isReal || serverCount() > 1)) {
+            config.keySet().stream()
+                    .filter(AnnouncedAddress.CONFIGS::contains)
+                    .findFirst()
+                    .ifPresent(name -> {
+                        throw new IllegalArgumentException(
+                                "config: " + name + " (expected: a cluster of one node, with the engine embedded)");
+                    });
+        }
+        if (isReal) {
             return RunningClusters.add(startRealServers(isRecorded));
         }
         RedisCluster redis = PreloadedLibraries.loadDuring(this::startServers);

@@ -13,6 +13,8 @@ public record Parameter(String name, Kind kind) {
 
     private static final Set<String> IMMUTABLE = Set.of("cluster-enabled", "databases", "replicaof");
 
+    private static final int MOST_PORT = 65_535;
+
     private static final Map<String, Long> UNITS = Map.of(
             "",
             1L,
@@ -39,6 +41,11 @@ public record Parameter(String name, Kind kind) {
     /** {@return why the parameter does not take this value; empty if it does} */
     public String problemOf(String value) {
         return kind.problemOf(value);
+    }
+
+    /** {@return whether Redis also refuses a value that has a problem here} Redis takes other hosts, larger numbers and further limits. */
+    boolean isWrongForRedis(String value) {
+        return !kind.name().matches("host|output") && !(kind.name().equals("number") && value.matches("\\d{10,}"));
     }
 
     /** {@return the value as the server shows it} */
@@ -76,6 +83,7 @@ public record Parameter(String name, Kind kind) {
         static final Kind YES_NO = new Kind("boolean", List.of("yes", "no"), 0);
         static final Kind MEMORY = new Kind("memory", List.of(), 0);
 
+        static final Kind PORT = new Kind("port", List.of(), 0);
         static final Kind EVENTS = new Kind("events", List.of(), 0);
         static final Kind SAVE_POINTS = new Kind("save", List.of(), 0);
         static final Kind OUTPUT_LIMITS = new Kind("output", List.of(), 0);
@@ -102,10 +110,11 @@ public record Parameter(String name, Kind kind) {
                     isWord(value)
                             ? ""
                             : "argument must be 127.0.0.1 or localhost, because all nodes of the testkit run there";
+                case "port" -> problemOfNumber(value, MOST_PORT);
                 case "text" -> "";
                 case "save" -> value.matches("([1-9]\\d{0,9} \\d{1,10}( (?=.)|$))*") ? "" : "Invalid save parameters";
                 case "output" -> problemOfLimits(value);
-                default -> problemOfNumber(value);
+                default -> problemOfNumber(value, Integer.MAX_VALUE);
             };
         }
 
@@ -122,13 +131,13 @@ public record Parameter(String name, Kind kind) {
             return words.contains(value.toLowerCase(Locale.ROOT));
         }
 
-        private String problemOfNumber(String value) {
+        private String problemOfNumber(String value, int most) {
             OptionalLong number = Numbers.whole(Bytes.of(value));
             if (number.isEmpty()) {
                 return "argument couldn't be parsed into an integer";
             }
-            return number.getAsLong() < least || number.getAsLong() > Integer.MAX_VALUE
-                    ? "argument must be between " + least + " and " + Integer.MAX_VALUE + " inclusive"
+            return number.getAsLong() < least || number.getAsLong() > most
+                    ? "argument must be between " + least + " and " + most + " inclusive"
                     : "";
         }
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.command;
 
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.redis.internal.command.Parameter.Kind;
 import io.embeddedcluster.redis.internal.data.Packing;
 import java.util.ArrayList;
@@ -46,7 +47,10 @@ public final class Settings {
             Parameter parameter = find(name).orElseThrow(() -> new IllegalArgumentException("no parameter " + name));
             String problem = parameter.problemOf(value);
             if (!problem.isEmpty()) {
-                throw new IllegalArgumentException(name + " " + value + ": " + problem);
+                String message = name + " " + value + ": " + problem;
+                throw parameter.isWrongForRedis(value)
+                        ? new WrongInputException(message)
+                        : new IllegalArgumentException(message);
             }
             set(parameter, value);
         });
@@ -71,6 +75,9 @@ public final class Settings {
 
     private void addForOtherServers() {
         add("cluster-allow-reads-when-down", "no", Kind.YES_NO);
+        add(AnnouncedAddress.BUS_PORT, "0", Kind.PORT);
+        add(AnnouncedAddress.HOST, "", Kind.OWN_HOST);
+        add(AnnouncedAddress.PORT, "0", Kind.PORT);
         add("cluster-enabled", "no", Kind.YES_NO);
         add("cluster-node-timeout", "15000", Kind.from(0));
         add("cluster-replica-validity-factor", "10", Kind.from(0));

@@ -36,7 +36,9 @@ record CommandGroups(Host host, NodeSetup setup, RedisServer server, CommandTabl
                 "client",
                 () -> new ClientCommands(server.clients, clientList(), server.users, server.waiters::unblock)
                         .addTo(commands));
-        commands.addLater("cluster asking readonly", () -> new ClusterCommands(server::clusterMember).addTo(commands));
+        commands.addLater(
+                "cluster asking readonly",
+                () -> new ClusterCommands(server::clusterMember, setup.settings()).addTo(commands));
         commands.addLater("auth hello ping echo select quit", this::addForConnections);
         commands.addLater(
                 "info flush time",
@@ -96,7 +98,9 @@ record CommandGroups(Host host, NodeSetup setup, RedisServer server, CommandTabl
         new ConfigCommands(
                         settings,
                         server.statistics,
-                        () -> new ServerConfig(host, setup).rewrite(copies.replication(), server.users))
+                        () -> new ServerConfig(host, setup).rewrite(copies.replication(), server.users),
+                        () -> server.gate().isPresent()
+                                && server.clusterMember().table().all().size() > 1)
                 .addTo(commands);
         new FailoverCommand(copies.replication(), pause::pauseWrites).addTo(commands);
         MemoryCommands.addTo(commands);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A request that a person has typed: words with spaces between them. A word in quotes can contain spaces. */
-final class InlineRequest {
+public final class InlineRequest {
 
     private static final String ESCAPED = "nrtba";
     private static final String MEANT = "\n\r\t\b\u0007";
@@ -17,7 +17,12 @@ final class InlineRequest {
         this.line = line;
     }
 
-    static List<Bytes> words(Bytes line) throws RequestException {
+    /**
+     * Returns the words of a line. Redis cuts the lines of its config in the same way.
+     *
+     * @throws RequestException if a quote has no end
+     */
+    public static List<Bytes> words(Bytes line) throws RequestException {
         InlineRequest request = new InlineRequest(line);
         List<Bytes> words = new ArrayList<>();
         while (request.skipSpaces()) {

@@ -1,13 +1,16 @@
 package io.embeddedcluster.redis.internal.command.server;
 
+import io.embeddedcluster.redis.internal.command.AnnouncedAddress;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.Command;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.slots.KnownNode;
 import io.embeddedcluster.redis.internal.slots.KnownNode.Health;
+import io.embeddedcluster.redis.internal.slots.NodeAddress;
 import io.embeddedcluster.redis.internal.slots.NodeTable;
 import io.embeddedcluster.redis.internal.slots.SlotRange;
 import io.embeddedcluster.redis.internal.wire.CommandException;
@@ -26,10 +29,12 @@ import java.util.function.ToLongFunction;
 public final class ClusterCommands {
 
     private final Supplier<ClusterMember> cluster;
+    private final Settings settings;
 
     /** @param cluster the node on which the commands run; throws a {@link CommandException} if the server has no cluster */
-    public ClusterCommands(Supplier<ClusterMember> cluster) {
+    public ClusterCommands(Supplier<ClusterMember> cluster, Settings settings) {
         this.cluster = cluster;
+        this.settings = settings;
     }
 
     /** Adds the commands. */
@@ -43,10 +48,7 @@ public final class ClusterCommands {
                 table,
                 view("cluster|myshardid", 2),
                 call -> Reply.of(table().shardMaster(myself()).id()));
-        add(
-                table,
-                view("cluster|nodes", 2),
-                call -> new Reply.Verbatim(cluster.get().lines().all()));
+        add(table, view("cluster|nodes", 2), call -> new Reply.Verbatim(nodes()));
         add(table, CommandSpec.keyless("cluster|replicas", 3, "admin", "stale"), this::replicas);
         add(table, CommandSpec.keyless("cluster|shards", 2, "loading", "stale"), call -> shards());
         add(table, CommandSpec.keyless("cluster|slaves", 3, "admin", "stale"), this::replicas);
@@ -81,6 +83,25 @@ public final class ClusterCommands {
 
     private KnownNode myself() {
         return table().myself();
+    }
+
+    private NodeAddress shown(KnownNode node) {
+        NodeAddress own = node.address();
+        if (!node.equals(myself())) {
+            return own;
+        }
+        String host = settings.text(AnnouncedAddress.HOST);
+        int port = (int) settings.number(AnnouncedAddress.PORT);
+        int busPort = (int) settings.number(AnnouncedAddress.BUS_PORT);
+        return new NodeAddress(
+                host.isEmpty() ? own.host() : host,
+                port == 0 ? own.port() : port,
+                busPort == 0 ? own.busPort() : busPort);
+    }
+
+    private String nodes() {
+        String id = myself().id();
+        return cluster.get().lines().all().replace(id + " " + myself().address(), id + " " + shown(myself()));
     }
 
     private Reply countKeys(Call call) {
@@ -155,12 +176,9 @@ public final class ClusterCommands {
         return Reply.of(reply);
     }
 
-    private static Reply address(KnownNode node) {
+    private Reply address(KnownNode node) {
         return Reply.array(
-                Reply.of(node.address().host()),
-                Reply.of(node.address().port()),
-                Reply.of(node.id()),
-                Reply.map(List.of()));
+                Reply.of(shown(node).host()), Reply.of(shown(node).port()), Reply.of(node.id()), Reply.map(List.of()));
     }
 
     private Reply shards() {
@@ -185,11 +203,11 @@ public final class ClusterCommands {
                 Reply.of("id"),
                 Reply.of(node.id()),
                 Reply.of("port"),
-                Reply.of(node.address().port()),
+                Reply.of(shown(node).port()),
                 Reply.of("ip"),
-                Reply.of(node.address().host()),
+                Reply.of(shown(node).host()),
                 Reply.of("endpoint"),
-                Reply.of(node.address().host()),
+                Reply.of(shown(node).host()),
                 Reply.of("role"),
                 Reply.of(node.isMaster() ? "master" : "replica"),
                 Reply.of("replication-offset"),

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.command.server;
 
+import io.embeddedcluster.redis.internal.command.AnnouncedAddress;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /** The commands that read and change the configuration. */
@@ -23,9 +25,11 @@ public final class ConfigCommands {
 
     private final Statistics statistics;
     private final Runnable rewrite;
+    private final BooleanSupplier knowsOtherNodes;
 
     /** @param rewrite writes the config file, or throws a {@link CommandException} */
-    public ConfigCommands(Settings settings, Statistics statistics, Runnable rewrite) {
+    public ConfigCommands(Settings settings, Statistics statistics, Runnable rewrite, BooleanSupplier knowsOtherNodes) {
+        this.knowsOtherNodes = knowsOtherNodes;
         this.statistics = statistics;
         this.rewrite = rewrite;
         this.settings = settings;
@@ -82,6 +86,9 @@ public final class ConfigCommands {
                             "ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'"));
             if (parameter.isImmutable()) {
                 throw failure(name, "can't set immutable config");
+            }
+            if (AnnouncedAddress.CONFIGS.contains(parameter.name()) && knowsOtherNodes.getAsBoolean()) {
+                throw failure(name, "the testkit has this config only for a cluster of one node");
             }
             if (wanted.put(parameter, call.argument(i + 1).text()) != null) {
                 throw failure(name, "duplicate parameter");
