@@ -1,7 +1,9 @@
 package io.embeddedcluster.dropin.internal.command;
 
 import io.embeddedcluster.sql.internal.engine.Login;
-import io.embeddedcluster.sql.internal.setup.Scripts;
+import io.embeddedcluster.sql.internal.text.FileGuard;
+import io.embeddedcluster.sql.internal.text.PsqlScript;
+import io.embeddedcluster.sql.internal.text.SqlScanner;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -18,6 +20,7 @@ public record PostgresTools(Login admin, String versionHint) {
     private static final String OF_SERVER = "-h|--host|-p|--port|-U|--username|-d|--dbname";
     private static final String OF_SQL = "-c|--command|-f|--file";
     private static final String OF_VARIABLES = "-v|--set|--variable";
+    private static final FileGuard GUARD = new FileGuard(new SqlScanner(false, false));
     private static final int NO_CONNECTION = 2;
     private static final int FAILED_SCRIPT = 3;
 
@@ -84,11 +87,18 @@ public record PostgresTools(Login admin, String versionHint) {
             String text = !isScript
                     ? source.getValue()
                     : source.getValue().equals("-") ? call.input() : call.file(source.getValue());
-            if (text.lines().anyMatch(line -> line.matches("\\s*\\\\(?!(un)?restrict ).*"))) {
+            String name = !isScript ? "-c" : source.getValue().equals("-") ? "<stdin>" : source.getValue();
+            List<PsqlScript.Statement> statements = PsqlScript.statements(name, text);
+            if (statements.stream().anyMatch(statement -> statement.database().isPresent())) {
                 throw new IllegalArgumentException("a command with a backslash (expected: only SQL)");
             }
-            for (String sql : isScript ? Scripts.statements(text) : List.of(text)) {
-                all = all.then(withHint(session.query(sql)));
+            for (PsqlScript.Statement statement :
+                    isScript ? statements : List.of(new PsqlScript.Statement(text, 1, Optional.empty(), 0))) {
+                String place = isScript
+                        ? "psql:" + name + ":"
+                                + statement.lineAt(statement.sql().length()) + ": "
+                        : "";
+                all = all.then(explained(session.query(GUARD.checked(statement.sql())), place));
                 if (!all.isSuccess() && options.has(OF_VARIABLES)) {
                     return all.then(new Output(isScript ? FAILED_SCRIPT : 1, "", ""));
                 }
@@ -98,9 +108,14 @@ public record PostgresTools(Login admin, String versionHint) {
         return all;
     }
 
-    private Output withHint(Output output) {
-        return output.isSuccess() || versionHint.isEmpty()
-                ? output
-                : output.then(Output.failure(1, "HINT:  " + versionHint));
+    /** A refusal of the testkit must not pass as an error of a script, which psql forgives. */
+    private Output explained(Output output, String place) {
+        if (output.isSuccess()) {
+            return output;
+        } else if (FileGuard.hasCaused(output.err())) {
+            throw new IllegalArgumentException(place + output.err().strip());
+        }
+        String hint = versionHint.isEmpty() ? "" : "HINT:  " + versionHint + "\n";
+        return new Output(output.exitCode(), output.out(), place + output.err() + hint);
     }
 }

@@ -3,7 +3,10 @@ package io.embeddedcluster.dropin.internal.command;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.definitions.UnsupportedParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -74,7 +77,12 @@ public final class RabbitAdmin {
             post(rabbit, definitions.toString());
             return Output.NONE;
         } catch (IOException e) {
-            throw new IllegalArgumentException("the answer " + e.getMessage(), e);
+            String answer = "the answer " + e.getMessage();
+            // Some releases of the program have a default for a field that the import needs.
+            throw answer.matches("(?s).*(missing|not_present).*")
+                            || UnsupportedParts.canExplain(definitions.toString(), new RabbitConfig(Map.of()), answer)
+                    ? new IllegalArgumentException(answer, e)
+                    : new WrongInputException(answer, e);
         }
     }
 

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Cuts a line for {@code sh -c} into commands. It knows quotes, variables, lists, pipes, and redirections that drop or join the output. */
+/** Cuts a line for {@code sh -c} into commands. It knows quotes, variables, ranges of numbers, lists, pipes, and redirections that drop or join the output. */
 final class Script {
     private static final Pattern TOKEN = Pattern.compile(
             "\\G[ \\t]*+(?:(?<end>&&|\\|\\||[|;\\n])|(?<redirection>2>&1|[12&]?> *+/dev/null)"
+                    + "|(?<range>\\$\\(seq \\d{1,5} \\d{1,5}\\)|\\{\\d{1,5}\\.\\.\\d{1,5}})(?=[\\s|;&])"
                     + "|(?<word>(?:'[^']*+'|\"(?:[^\"\\\\`]++|\\\\.)*+\"|\\\\.|[^\\s'\"\\\\|&;<>()`]++)++))",
             Pattern.DOTALL);
     private static final String VARIABLE = "\\$(?<name>\\{\\w+}|[a-zA-Z_]\\w*)|(?<other>\\$[\\d({?$#@*!])";
@@ -23,7 +26,7 @@ final class Script {
     private Script() {}
 
     /** @throws IllegalArgumentException if the line has other syntax */
-    static List<Step> parse(String line, Map<String, String> variables) {
+    static List<Step> parse(String line, Map<String, String> variables, boolean isBash) {
         List<Step> steps = new ArrayList<>();
         Step step = new Step(";", new ArrayList<>(), new ArrayList<>());
         Matcher token = TOKEN.matcher(line + "\n");
@@ -33,16 +36,39 @@ final class Script {
             }
             if (token.group("redirection") != null) {
                 step.redirections().add(token.group("redirection"));
+            } else if (token.group("range") != null) {
+                step.words().addAll(numbers(token.group("range"), isBash));
             } else if (token.group("word") != null) {
-                if (!token.group("word").equals("\\\n")) {
-                    step.words().add(expand(IN_WORD, token.group("word"), variables));
-                }
+                step.words().addAll(fields(token.group("word"), variables));
             } else if (!step.words().isEmpty()) {
                 steps.add(step);
                 step = new Step(token.group("end"), new ArrayList<>(), new ArrayList<>());
             }
         }
         return steps;
+    }
+
+    /** A variable without quotes gives one field for each of its words. */
+    private static List<String> fields(String word, Map<String, String> variables) {
+        String text = expand(IN_WORD, word, variables);
+        return word.matches("\\$\\{?\\w+}?|\\\\\n")
+                ? Stream.of(text.split("\\s+", -1))
+                        .filter(field -> !field.isEmpty())
+                        .toList()
+                : List.of(text);
+    }
+
+    /** A test gives the slots to a node of Redis with {@code $(seq 0 16383)} or {@code {0..16383}}. Only bash knows the braces. */
+    private static List<String> numbers(String range, boolean isBash) {
+        String[] ends = range.replaceFirst("\\D+", "").split("\\D+", -1);
+        int first = Integer.parseInt(ends[0]);
+        int last = Integer.parseInt(ends[1]);
+        if (first > last) {
+            throw unknownSyntax();
+        }
+        return range.startsWith("{") && !isBash
+                ? List.of(range)
+                : IntStream.rangeClosed(first, last).mapToObj(Integer::toString).toList();
     }
 
     private static String expand(Pattern special, String text, Map<String, String> variables) {
@@ -64,6 +90,6 @@ final class Script {
 
     private static IllegalArgumentException unknownSyntax() {
         return new IllegalArgumentException(
-                "its syntax (expected: only quotes, variables, &&, ||, semicolons, pipes, 2>&1 and >/dev/null)");
+                "its syntax (expected: only quotes, variables, $(seq 1 9), &&, ||, semicolons, pipes, 2>&1 and >/dev/null)");
     }
 }

@@ -1,9 +1,11 @@
 package io.embeddedcluster.dropin.internal.command;
 
+import com.google.gson.JsonParseException;
 import io.embeddedcluster.dropin.internal.command.Invocation.Inside;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.config.ShownConfigs;
+import io.embeddedcluster.internal.config.WrongInputException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,17 +19,30 @@ public final class Shell {
     /** @param ofImage by their names, without a folder and without {@code .sh} */
     public Shell(Map<String, Program> ofImage) {
         programs.putAll(ofImage);
-        programs.put("sh", this::runScript);
-        programs.put("bash", this::runScript);
+        programs.put("sh", call -> runScript(call, false));
+        programs.put("bash", call -> runScript(call, true));
     }
 
     /**
-     * Runs a command.
+     * Runs a command. A wrong value ends the program with the exit code 1.
      *
      * @throws RefusedPartException if the testkit lacks the program or one of its features, unless the user ignores the program
      */
     public Output run(List<String> command, Inside inside) {
         return run(command, "", inside);
+    }
+
+    /** {@return the words of a line for {@code sh -c}; empty unless the line only starts one program} */
+    public static Optional<List<String>> onlyCommand(String line, Map<String, String> variables) {
+        try {
+            return Optional.of(Script.parse(line, variables, false))
+                    .filter(steps -> steps.size() == 1)
+                    .map(steps -> steps.get(0).words().stream()
+                            .dropWhile("exec"::equals)
+                            .toList());
+        } catch (IllegalArgumentException hasOtherSyntax) {
+            return Optional.empty();
+        }
     }
 
     private Output run(List<String> command, String input, Inside inside) {
@@ -47,6 +62,8 @@ public final class Shell {
                     .run(new Invocation(arguments, input, inside));
         } catch (RefusedPartException ofScript) {
             throw ofScript;
+        } catch (WrongInputException | NumberFormatException | JsonParseException error) {
+            return Output.failure(1, name + ": " + error.getMessage());
         } catch (IllegalArgumentException lack) {
             if (Settings.ignores(name)) {
                 return Output.NONE;
@@ -58,7 +75,7 @@ public final class Shell {
         }
     }
 
-    private Output runScript(Invocation call) {
+    private Output runScript(Invocation call, boolean isBash) {
         Options options = new Options(call.arguments(), "-c|-l", "");
         if (!options.has("-c")) {
             throw new IllegalArgumentException("a script in a file (expected: -c with commands)");
@@ -67,7 +84,7 @@ public final class Shell {
         Output last = Output.NONE;
         boolean isSkipped = false;
         for (Script.Step step :
-                Script.parse(options.words(1).get(0), call.inside().variables())) {
+                Script.parse(options.words(1).get(0), call.inside().variables(), isBash)) {
             boolean isPiped = step.after().equals("|");
             isSkipped = isPiped ? isSkipped : step.after().equals(last.isSuccess() ? "||" : "&&");
             if (isSkipped) {

@@ -7,6 +7,7 @@ import io.embeddedcluster.dropin.internal.image.Servers;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.dropin.internal.served.UseOfHandles;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +55,11 @@ record Placement(Optional<RealDocker> real) {
                 + Images.lack(image).map(lack -> " (expected: " + lack + ")").orElse("") + "." + wayOut(image);
     }
 
-    /** {@return the message for a part of a container} */
+    /** {@return the message for a part of a container} An error of the user gets no advice, and skips no test. */
     String refusal(ImageName image, IllegalArgumentException reason) {
+        if (WrongInputException.isBehind(reason)) {
+            return "the container of " + image + " has an error: " + reason.getMessage();
+        }
         Optional<String> advice = RefusedPartException.advice(reason);
         return "testkit-drop-in refuses for " + image + ": " + reason.getMessage()
                 + (real.isEmpty() ? ", " + NO_DOCKER : "") + "." + advice.orElse("")

@@ -215,9 +215,7 @@ final class ServedContainer implements Surroundings {
         List<Integer> missing = missingPorts();
         Served.announce(image() + " is served as " + servers().description()
                 + (missing.isEmpty() ? "" : ", without the ports " + missing) + "."
-                + (recipe.tolerated().isEmpty()
-                        ? ""
-                        : " Without effect: " + String.join(", ", recipe.tolerated()) + "."));
+                + Served.withoutEffect(recipe.tolerated()));
     }
 
     private Recipe recipe() {

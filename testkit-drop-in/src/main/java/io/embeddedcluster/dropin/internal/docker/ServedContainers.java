@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import io.embeddedcluster.dropin.internal.command.Output;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.internal.config.WrongInputException;
 import java.io.UncheckedIOException;
 import java.util.Deque;
 import java.util.List;
@@ -68,10 +69,11 @@ final class ServedContainers {
             return act(container, action, call);
         } catch (IllegalArgumentException reason) {
             if (real.isPresent() && !container.hasStarted()) {
-                return move(
-                                container,
-                                "the testkit refuses " + reason.getMessage() + "."
-                                        + RefusedPartException.advice(reason).orElse(""))
+                String why = WrongInputException.isBehind(reason)
+                        ? "it has an error: " + reason.getMessage()
+                        : "the testkit refuses " + reason.getMessage() + "."
+                                + RefusedPartException.advice(reason).orElse("");
+                return move(container, why)
                         .orElseGet(() -> real.orElseThrow().execute(container.id(), action, call.request()));
             }
             String message = placement.refusal(container.image(), reason);

@@ -97,8 +97,7 @@ final class ShownPorts {
                     Login admin = kind.admin(
                             server,
                             name -> Optional.ofNullable(known.variables().get(name)));
-                    ContainerDatabase link = ContainerDatabase.link(
-                            admin, known.hasOnlyOwnData(), Optional.empty(), Settings.seed(), "");
+                    ContainerDatabase link = ContainerDatabase.inDocker(admin, known.hasOnlyOwnData(), Settings.seed());
                     closings.add(() -> Served.close(link));
                     return link.address();
                 });

@@ -8,6 +8,7 @@ import io.embeddedcluster.dropin.internal.served.AdvertisedPorts;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.engine.embedded.EmbeddedEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
@@ -51,7 +52,7 @@ final class KafkaGroup {
             if (group != null && !group.members.containsKey(id)) {
                 group.add(id, given);
             } else if (group != null && ensemble.isPresent() && !container.equals(group.members.get(id))) {
-                throw new IllegalArgumentException(
+                throw new WrongInputException(
                         "the node id " + id + " in several containers (expected: another id for each broker)");
             } else { // An exploration starts a further cluster for the same container.
                 group = new KafkaGroup(

@@ -1,9 +1,11 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.internal.config.WrongInputException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.UnrecoverableKeyException;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -29,6 +31,9 @@ record KafkaKeys(Recipe recipe, Map<String, String> configs) {
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException | IOException e) {
+            if (e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException) {
+                throw new WrongInputException("the password of a key or a store for TLS is wrong", e);
+            }
             throw new IllegalArgumentException(
                     "the keys for TLS: " + e.getMessage()
                             + " (expected: stores in JKS or PKCS12, with their passwords)",

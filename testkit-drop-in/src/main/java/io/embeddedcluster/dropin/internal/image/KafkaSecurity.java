@@ -27,6 +27,8 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
     private static final String MECHANISMS = "sasl.enabled.mechanisms";
     private static final String OF_LISTENER = "listener\\.name\\..*?\\.(?=(ssl|sasl)\\.)";
     private static final Pattern JAAS_FILE = Pattern.compile("-Djava\\.security\\.auth\\.login\\.config=(\\S+)");
+    private static final Pattern COMMENT_OR_QUOTED =
+            Pattern.compile("(//[^\\r\\n]*|/\\*.*?\\*/)|\"[^\"]*\"|'[^']*'", Pattern.DOTALL);
     private static final Pattern PLAIN_USER =
             Pattern.compile("\\buser_([^\\s=]+)\\s*=\\s*(?:\"([^\"]*)\"|'([^']*)'|([^\\s;]+))");
     private static final Pattern SCRAM_USER =
@@ -53,7 +55,7 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
                 + JAAS_FILE
                         .matcher(options)
                         .results()
-                        .map(path -> " " + recipe.takeFile(path.group(1)))
+                        .map(path -> " " + withoutComments(recipe.takeFile(path.group(1))))
                         .collect(Collectors.joining());
         String protocols = given.protocols().toString();
         Map<String, String> users = protocols.contains("SASL") ? users(jaas, configs) : Map.of();
@@ -61,6 +63,10 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
                 protocols.contains("SSL") ? Optional.of(new KafkaKeys(recipe, configs).takeAll()) : Optional.empty();
         boolean unusedAreOfClients = recipe.dropFiles(KafkaKeys.SECRETS + ".*");
         return new KafkaSecurity(new KafkaSetup(configs), users, keys);
+    }
+
+    private static String withoutComments(String jaas) {
+        return COMMENT_OR_QUOTED.matcher(jaas).replaceAll(part -> part.group(1) == null ? "$0" : " ");
     }
 
     private static Map<String, String> ofAllListeners(Map<String, String> given) {

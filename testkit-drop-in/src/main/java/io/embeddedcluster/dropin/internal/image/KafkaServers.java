@@ -12,6 +12,7 @@ import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.live.HostPort;
@@ -54,7 +55,8 @@ final class KafkaServers implements Servers {
         KafkaSetup setup = security.setup();
         recipe.tolerate(setup.passiveNames());
         recipe.requireAllTaken();
-        int id = Integer.parseInt(
+        int id = WrongInputException.number(
+                "node.id",
                 setup.configs().getOrDefault("node.id", setup.configs().getOrDefault("broker.id", "1")));
         if (setup.configs().getOrDefault("process.roles", "").equals("controller")) {
             recipe.preferDocker("a controller");

@@ -8,6 +8,7 @@ import io.embeddedcluster.dropin.internal.command.RabbitCtl;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
 import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
@@ -51,10 +52,8 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
         recipe.tolerateVariables("RABBITMQ_(USE_LONGNAME|MNESIA_\\w+|LOG_BASE|IO_THREAD_POOL_SIZE)=.*");
         boolean delays = recipe.dropFiles(".*/" + DELAYED_PLUGIN + "[^/]*\\.ez")
                 || recipe.image().is(".*delayed.*");
-        recipe.paths("/etc/rabbitmq/enabled_plugins").stream()
-                .map(recipe::takeFile)
-                .forEach(list -> recipe.tolerate(missingPlugins(
-                        List.of(list.replaceAll("%.*|[\\[\\].\\s]", "").split(",", -1)), delays)));
+        recipe.paths(EnabledPlugins.PATH)
+                .forEach(path -> recipe.tolerate(missingPlugins(EnabledPlugins.parse(recipe.takeFile(path)), delays)));
         Map<String, String> configs = new LinkedHashMap<>();
         recipe.takeVariables("RABBITMQ_DEFAULT_")
                 .forEach((name, value) -> configs.put("default_" + name.toLowerCase(Locale.ROOT), value));
@@ -86,7 +85,7 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
                 List.of(Pattern.quote(MAIN_FILE), Pattern.quote(main), "/etc/rabbitmq/conf\\.d/.*\\.conf")) {
             recipe.paths(paths)
                     .forEach(path -> settings.putAll(
-                            ConfigFile.parse(path, recipe.takeFile(path)).settings()));
+                            ConfigFile.parse(path, text(recipe, path)).settings()));
         }
         OF_IMAGE.forEach(settings::remove);
         settings.keySet().removeIf(Settings::ignores);
@@ -97,6 +96,15 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
                     file.unsupportedNames());
         }
         return file;
+    }
+
+    /** Observed with 4.2.5: a node does not start if its config file has another encoding, even in a comment. */
+    private static String text(Recipe recipe, String path) {
+        try {
+            return recipe.takeFile(path);
+        } catch (IllegalArgumentException notUtf8) {
+            throw new WrongInputException(String.valueOf(notUtf8.getMessage()), notUtf8);
+        }
     }
 
     private static void define(RabbitClusterBuilder builder, String definitions) {

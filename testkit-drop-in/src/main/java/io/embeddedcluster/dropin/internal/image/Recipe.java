@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.command.Shell;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.config.SavedText;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,7 @@ public final class Recipe {
     private final ImageName image;
     private final List<String> command;
     private final Map<String, String> variables;
+    private final Map<String, String> allVariables;
     private final Map<String, byte[]> files;
     private final Map<String, byte[]> given;
     private final Surroundings surroundings;
@@ -52,6 +55,7 @@ public final class Recipe {
         this.files = new TreeMap<>(files);
         this.surroundings = surroundings;
         given = Map.copyOf(files);
+        allVariables = Map.copyOf(variables);
         dropVariables(HARMLESS);
         this.variables.keySet().removeIf(Settings::ignores);
         this.files.keySet().removeIf(Settings::ignores);
@@ -73,10 +77,26 @@ public final class Recipe {
     /** Refuses a command that does not match a pattern. A container without a command has the command of its image. */
     void requireCommand(String pattern) {
         if (!command.isEmpty() && !String.join(" ", command).matches(pattern)) {
-            throw new RefusedPartException(
-                    "the command " + ShownConfigs.command(command) + " (expected: the command of the image)",
-                    List.of(COMMAND));
+            throw refusalOfCommand();
         }
+    }
+
+    RefusedPartException refusalOfCommand() {
+        return new RefusedPartException(
+                "the command " + ShownConfigs.command(command) + " (expected: the command of the image)",
+                List.of(COMMAND));
+    }
+
+    /** {@return the words of the one program that a command with {@code sh -c} starts; otherwise the command} Takes the variables that the line uses. */
+    List<String> commandWithoutShell() {
+        if (command.size() != 3
+                || !command.get(0).matches("(/(usr/)?bin/)?(ba)?sh")
+                || !command.get(1).equals("-c")) {
+            return command;
+        }
+        List<String> words = Shell.onlyCommand(command.get(2), allVariables).orElse(command);
+        variables.keySet().removeIf(name -> command.get(2).matches("(?s).*\\$\\{?" + Pattern.quote(name) + "\\b.*"));
+        return words;
     }
 
     Optional<String> takeVariable(String name) {

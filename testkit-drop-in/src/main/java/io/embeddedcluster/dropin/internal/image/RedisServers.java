@@ -4,8 +4,10 @@ import io.embeddedcluster.dropin.internal.command.Invocation;
 import io.embeddedcluster.dropin.internal.command.Output;
 import io.embeddedcluster.dropin.internal.command.Program;
 import io.embeddedcluster.dropin.internal.command.RedisCli;
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
@@ -22,19 +24,24 @@ import java.util.stream.IntStream;
 /** The servers instead of a container of Redis or Valkey.
  *
  * @param port of the first server; further servers have the next ports
+ * @param hasAllSlots whether the servers form a cluster that works from its start
  */
-record RedisServers(RedisCluster redis, int port, ImageName image) implements Servers {
+record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAllSlots) implements Servers {
 
     private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
+    private static final List<String> ALL_SLOTS = List.of("0", "16383");
 
     static Servers start(Recipe recipe) {
         recipe.dropVariables("ALLOW_EMPTY_PASSWORD");
-        Map<String, String> configs = RedisConfigs.of(recipe);
+        List<RedisDirectives.Directive> directives = RedisConfigs.given(recipe);
+        Map<String, String> configs = RedisConfigs.of(recipe, directives);
+        boolean isCluster = isCluster(Objects.requireNonNullElse(configs.remove("cluster-enabled"), "no"));
+        List<String> slots = isCluster ? RedisNodesFile.takeSlots(recipe, directives) : List.of();
         recipe.requireAllTaken();
-        int port = Integer.parseInt(Objects.requireNonNullElse(configs.remove("port"), "6379"));
+        int port = WrongInputException.number("port", Objects.requireNonNullElse(configs.remove("port"), "6379"));
         RedisClusterBuilder builder =
                 RedisCluster.builder().masters(1).replicasPerMaster(0).seed(Settings.seed());
-        if (Objects.equals(configs.remove("cluster-enabled"), "yes")) {
+        if (isCluster) {
             recipe.preferDocker("a Redis Cluster");
         } else {
             builder.singleServer();
@@ -49,29 +56,43 @@ record RedisServers(RedisCluster redis, int port, ImageName image) implements Se
         if (lacksFile && !isExplored) {
             builder.config(RedisConfigs.APPEND_ONLY, "no").config("save", SAVE_POINTS);
         }
-        configs.forEach(builder::config);
-        RedisServers servers = new RedisServers(builder.start(), port, recipe.image());
+        configs.forEach((name, value) -> RefusedPartException.attempt(name, () -> builder.config(name, value)));
+        RedisServers servers = new RedisServers(builder.start(), port, recipe.image(), slots.equals(ALL_SLOTS));
         if (lacksFile && isExplored) {
             Served.needSetting(servers.redis, Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY)));
         }
-        if (servers.redis.isCluster()) {
-            servers.freeSlots();
+        if (isCluster && !servers.hasAllSlots) {
+            servers.keepOnly(slots);
         }
         return servers;
     }
 
-    /** A new node of a cluster has no slots until the test adds them. */
-    private void freeSlots() {
-        Output unusedOk = execute(
-                List.of(
-                        "redis-cli",
-                        "-a",
-                        redis.password().orElse(""),
-                        "-p",
-                        Integer.toString(port),
-                        "cluster",
-                        "flushslots"),
-                new Invocation.Inside(Map.of(), Map.of(), List.of(), addresses()));
+    private static boolean isCluster(String value) {
+        if (!value.matches("(?i)yes|no")) {
+            throw new WrongInputException("cluster-enabled " + value + ": argument must be 'yes' or 'no'");
+        }
+        return value.equalsIgnoreCase("yes");
+    }
+
+    /** A new node of a cluster has only the slots of its file, until the test adds further slots. */
+    private void keepOnly(List<String> slots) {
+        Output unusedOk = clusterCommand("flushslots", List.of());
+        if (!slots.isEmpty()) {
+            Output added = clusterCommand("addslotsrange", slots);
+            if (added.exitCode() != 0) {
+                close();
+                throw new WrongInputException(
+                        "the slots in the cluster-config-file: " + added.err().strip());
+            }
+        }
+    }
+
+    private Output clusterCommand(String name, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("redis-cli", "-e", "-p", Integer.toString(port)));
+        redis.password().ifPresent(password -> command.addAll(List.of("-a", password)));
+        command.addAll(List.of("cluster", name));
+        command.addAll(arguments);
+        return execute(command, new Invocation.Inside(Map.of(), Map.of(), List.of(), addresses()));
     }
 
     /** Starts the whole cluster that the image of Grokzen has in one container. */
@@ -79,12 +100,17 @@ record RedisServers(RedisCluster redis, int port, ImageName image) implements Se
         recipe.requireCommand("redis-cluster");
         recipe.dropVariables("IP|BIND_ADDRESS");
         recipe.tolerateVariables("(SENTINEL|STANDALONE)=false");
-        int port = Integer.parseInt(recipe.takeVariable("INITIAL_PORT").orElse("7000"));
+        int port = WrongInputException.number(
+                "INITIAL_PORT", recipe.takeVariable("INITIAL_PORT").orElse("7000"));
         RedisClusterBuilder builder = RedisCluster.builder().seed(Settings.seed());
-        recipe.takeVariable("MASTERS").map(Integer::valueOf).ifPresent(builder::masters);
-        recipe.takeVariable("SLAVES_PER_MASTER").map(Integer::valueOf).ifPresent(builder::replicasPerMaster);
+        recipe.takeVariable("MASTERS")
+                .map(text -> WrongInputException.number("MASTERS", text))
+                .ifPresent(builder::masters);
+        recipe.takeVariable("SLAVES_PER_MASTER")
+                .map(text -> WrongInputException.number("SLAVES_PER_MASTER", text))
+                .ifPresent(builder::replicasPerMaster);
         recipe.requireAllTaken();
-        return new RedisServers(builder.start(), port, recipe.image());
+        return new RedisServers(builder.start(), port, recipe.image(), true);
     }
 
     @Override
@@ -127,6 +153,8 @@ record RedisServers(RedisCluster redis, int port, ImageName image) implements Se
         }
         if (redis.servers().size() > 1) {
             lines.add("[OK] All 16384 slots covered.");
+        }
+        if (hasAllSlots) {
             lines.addAll(Collections.nCopies(redis.servers().size(), "1:M * Cluster state changed: ok"));
         }
         return lines;

@@ -5,6 +5,7 @@ import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.dropin.internal.command.MetadataShells;
 import io.embeddedcluster.dropin.internal.command.Program;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,9 @@ record ZooKeeperServers(Cluster ensemble, int port) implements Servers {
                 .flatMap(Pattern.compile("\\s+")::splitAsStream)
                 .map(pair -> pair.split("=", 2))
                 .forEach(pair -> builder.quorumConfig(pair[0], pair[pair.length - 1]));
-        int port = Integer.parseInt(recipe.takeVariable("ZOOKEEPER_CLIENT_PORT").orElse("2181"));
+        int port = WrongInputException.number(
+                "ZOOKEEPER_CLIENT_PORT",
+                recipe.takeVariable("ZOOKEEPER_CLIENT_PORT").orElse("2181"));
         recipe.tolerateVariables(
                 "KAFKA_(HEAP_OPTS|JMX_\\w+)=.*|ZOO_(HEAP_SIZE|LOG_LEVEL|DATA_(LOG_)?DIR)=.*|ZOO_STANDALONE_ENABLED=true");
         recipe.requireAllTaken();

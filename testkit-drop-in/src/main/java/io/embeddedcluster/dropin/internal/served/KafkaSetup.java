@@ -3,6 +3,8 @@ package io.embeddedcluster.dropin.internal.served;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.internal.config.InvalidConfigException;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
@@ -32,6 +34,10 @@ public record KafkaSetup(Map<String, String> configs) {
             "transaction.state.log.replication.factor",
             "share.coordinator.state.topic.replication.factor");
 
+    /** With such a {@code name=value}, our brokers can refuse what some release of Kafka takes: plugins, many partitions, short logins and tiny segments. */
+    private static final Pattern NARROWER = Pattern.compile(
+            "(.*\\.class(\\.name)?|sasl\\.enabled\\.mechanisms)=.*|(.*\\.num\\.partitions|connections\\.max\\.reauth\\.ms|.*segment\\.bytes|group\\.(share|streams)\\..*)=[1-9]\\d*");
+
     private static final int MOST_REPLICAS = 3;
 
     /** Leaves out the configs that the user ignores. */
@@ -56,17 +62,35 @@ public record KafkaSetup(Map<String, String> configs) {
 
     /** {@return the names of the configs that our brokers lack, and that no client can notice} */
     public List<String> passiveNames() {
-        return configs.keySet().stream()
-                .filter(PassiveKafkaConfigs::have)
-                .sorted()
-                .toList();
+        return configs.keySet().stream().filter(this::isPassive).sorted().toList();
+    }
+
+    private boolean isPassive(String name) {
+        return PassiveKafkaConfigs.have(name, configs.getOrDefault(name, ""));
     }
 
     /** {@return the configs that the brokers must obey} */
     public Map<String, String> activeConfigs() {
         Map<String, String> active = new TreeMap<>(configs);
-        active.keySet().removeIf(name -> OF_PLACE.matcher(name).matches() || PassiveKafkaConfigs.have(name));
+        active.keySet().removeIf(name -> OF_PLACE.matcher(name).matches() || isPassive(name));
         return active;
+    }
+
+    /** Our brokers have Kafka's types and ranges, except for the configs in {@link #NARROWER}. */
+    private static void requireAllowed(String name, String value) {
+        PassiveKafkaConfigs.expectedRelease(name).ifPresent(expected -> {
+            throw new RefusedPartException(name + ": " + value + " (expected: " + expected + ")", List.of(name));
+        });
+        BrokerConfig.definition(name).ifPresent(definition -> {
+            try {
+                Object unusedValue = definition.parse(value);
+            } catch (InvalidConfigException e) {
+                String message = e.getMessage() + " (allowed: " + definition.allowed() + ")";
+                throw NARROWER.matcher(name + "=" + value).matches()
+                        ? new RefusedPartException(message, List.of(name))
+                        : new WrongInputException(message, e);
+            }
+        });
     }
 
     /** Refuses all unknown configs at once, so that one setting lets the test go on. */
@@ -111,6 +135,7 @@ public record KafkaSetup(Map<String, String> configs) {
      */
     public ClusterBuilder builder(int givenCount, int brokerCount) {
         ClusterBuilder builder = Cluster.builder().brokers(brokerCount).seed(Settings.seed());
+        activeConfigs().forEach(KafkaSetup::requireAllowed);
         requireKnown();
         activeConfigs().forEach(builder::brokerConfig);
         if (brokerCount != givenCount) {

@@ -1,6 +1,8 @@
 package io.embeddedcluster.dropin.internal.served;
 
+import io.embeddedcluster.internal.config.WrongInputException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** The servers cannot act on some parts of a container, but they can run without these parts. */
@@ -13,6 +15,17 @@ public final class RefusedPartException extends IllegalArgumentException {
     public RefusedPartException(String message, Collection<String> names) {
         super(message);
         setting = Settings.ignoring(names);
+    }
+
+    /** Lets the servers take one part. If they refuse it, and it has no error of the user, the refusal names the part. */
+    public static void attempt(String name, Runnable taking) {
+        try {
+            taking.run();
+        } catch (IllegalArgumentException refusal) {
+            throw WrongInputException.isBehind(refusal)
+                    ? refusal
+                    : new RefusedPartException(String.valueOf(refusal.getMessage()), List.of(name));
+        }
     }
 
     /** {@return a sentence with the setting that lets the test go on, after a space; empty for another kind of refusal} */

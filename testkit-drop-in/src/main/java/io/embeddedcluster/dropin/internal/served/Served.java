@@ -9,6 +9,7 @@ import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.World;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,11 @@ public final class Served {
         if (UndeclaredRun.current().isEmpty()) {
             System.out.println("testkit-drop-in: " + line); // many tests have no logger
         }
+    }
+
+    /** {@return a sentence, after a space, that names the parts without an effect; empty if there is no such part} */
+    public static String withoutEffect(Collection<String> names) {
+        return names.isEmpty() ? "" : " Without effect: " + String.join(", ", names) + ".";
     }
 
     /** {@return a function that removes the cluster} */

@@ -5,6 +5,7 @@ import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.config.WrongInputException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
@@ -54,7 +55,7 @@ record BrokerSpec(EmbeddedKafka annotation, UnaryOperator<String> placeholders) 
                 all.load(new StringReader(placeholders.apply(pair)));
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("brokerPropertiesLocation: " + e.getMessage(), e);
+            throw new WrongInputException("brokerPropertiesLocation: " + e.getMessage(), e);
         }
         return new KafkaSetup(all.stringPropertyNames().stream()
                 .collect(Collectors.toMap(

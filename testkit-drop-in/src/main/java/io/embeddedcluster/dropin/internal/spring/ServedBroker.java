@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin.internal.spring;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.host.live.HostPort;
 import java.time.Duration;
 import java.util.Collection;
@@ -54,10 +55,15 @@ final class ServedBroker {
     static EmbeddedKafkaBroker start(EmbeddedKafka annotation, UnaryOperator<String> placeholders, Class<?> testClass) {
         try {
             ServedBroker served = new ServedBroker(new BrokerSpec(annotation, placeholders), testClass);
-            Served.announce("@EmbeddedKafka of " + testClass.getSimpleName() + " is served at "
-                    + served.getBrokersAsString() + ".");
+            Served.announce(
+                    "@EmbeddedKafka of " + testClass.getSimpleName() + " is served at " + served.getBrokersAsString()
+                            + "." + Served.withoutEffect(served.spec.setup().passiveNames()));
             return served.proxy;
         } catch (IllegalArgumentException refusal) {
+            if (WrongInputException.isBehind(refusal)) {
+                throw new WrongInputException(
+                        "@EmbeddedKafka of " + testClass.getName() + " has an error: " + refusal.getMessage(), refusal);
+            }
             throw new IllegalArgumentException(
                     "testkit-drop-in refuses @EmbeddedKafka of " + testClass.getName() + ": " + refusal.getMessage()
                             + "." + RefusedPartException.advice(refusal).orElse("") + " " + Settings.SWITCH_OFF

@@ -1,16 +1,19 @@
 package io.embeddedcluster.sql.internal.engine;
 
+import io.embeddedcluster.sql.internal.wire.OwnPostgres;
+import java.util.Optional;
+
 /**
  * The database behind a link.
  *
  * @param isFresh whether the testkit gives each run of an exploration the same data
  * @param closing runs when the link has closed
- * @param versionHint a sentence for the errors of a server that is older than the test expects; otherwise empty
+ * @param own empty unless the testkit has started the server
  */
-public record Database(Login login, boolean isFresh, Runnable closing, String versionHint) {
+public record Database(Login login, boolean isFresh, Runnable closing, Optional<OwnPostgres> own) {
 
-    /** Describes a server whose version needs no hint in its errors. */
+    /** Describes a server that the testkit has not started. */
     public Database(Login login, boolean isFresh, Runnable closing) {
-        this(login, isFresh, closing, "");
+        this(login, isFresh, closing, Optional.empty());
     }
 }

@@ -63,12 +63,10 @@ public final class SqlEngine extends LiveEngine {
                 server.port(), server.dialect() != Dialect.POSTGRESQL, () -> !expecting.isEmpty());
         recording = new PlainRecording(journal()::tick);
         history = new SqlHistory(this, recording);
-        slot = live.add(
-                new NodeName(name),
-                0,
-                new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new SqlNode(host, server, recording, expecting, this::onUnreachable)
-                        .withVersionHint(database.versionHint()));
+        slot = live.add(new NodeName(name), 0, new DiskPolicy(DiskSpace.unlimited(), false), host -> {
+            SqlNode link = new SqlNode(host, server, recording, expecting, this::onUnreachable);
+            return database.own().map(link::before).orElse(link);
+        });
         watch = new TargetWatch(slot, new InetSocketAddress(server.address(), server.port()));
         node = new SlotControl(1, slot);
         slot.start();

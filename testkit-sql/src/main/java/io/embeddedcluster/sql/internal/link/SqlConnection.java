@@ -74,7 +74,8 @@ final class SqlConnection implements Protocol.Server {
         failoverCount = node.failoverCount();
         facts = new ConnectionFacts(node);
         protocol = switch (node.server.dialect()) {
-            case POSTGRESQL -> new PostgresProtocol(node.server.allowsTls(), node.versionHint(), client::send);
+            case POSTGRESQL ->
+                new PostgresProtocol(node.server.allowsTls(), node.ownPostgres().orElse(null), client::send);
             case MYSQL -> new MySqlProtocol(node.server.allowsTls());
             case H2 -> new CallProtocol();
         };

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.wire.Dialect;
+import io.embeddedcluster.sql.internal.wire.OwnPostgres;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class SqlNode implements NodeProgram {
     private final Set<String> facts = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
     private boolean hasRefusedWrite;
-    private String versionHint = "";
+    private Optional<OwnPostgres> ownPostgres = Optional.empty();
 
     /** Says for each failover whether it is over. */
     private final List<BooleanSupplier> failovers = new ArrayList<>();
@@ -70,14 +71,14 @@ public final class SqlNode implements NodeProgram {
         return failoverCount();
     }
 
-    /** Adds a hint to those errors of new connections that an older PostgreSQL can cause. Returns this node. */
-    public SqlNode withVersionHint(String hint) {
-        versionHint = hint;
+    /** Notes for new connections that the testkit has started the server. Returns this node. */
+    public SqlNode before(OwnPostgres own) {
+        ownPostgres = Optional.of(own);
         return this;
     }
 
-    String versionHint() {
-        return versionHint;
+    Optional<OwnPostgres> ownPostgres() {
+        return ownPostgres;
     }
 
     void noteRefusedWrite() {

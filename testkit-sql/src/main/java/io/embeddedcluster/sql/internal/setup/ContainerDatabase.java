@@ -11,6 +11,7 @@ import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.engine.SqlEngine;
+import io.embeddedcluster.sql.internal.wire.OwnPostgres;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +30,8 @@ public final class ContainerDatabase implements RunData.Store, AutoCloseable {
     private final Runnable removal;
     private final Runnable endOfOwning;
 
-    private ContainerDatabase(
-            String name, Login admin, boolean isOwn, Optional<String> published, long seed, String versionHint) {
-        Database database = new Database(admin, isOwn && admin.hasDriver(), () -> {}, versionHint);
-        int port = HostPort.portOf(admin.url().address());
+    private ContainerDatabase(String name, Database database, boolean isOwn, Optional<String> published, long seed) {
+        int port = HostPort.portOf(database.login().url().address());
         if (isOwn) {
             SkippedTime.ownServer(port);
         }
@@ -45,21 +44,32 @@ public final class ContainerDatabase implements RunData.Store, AutoCloseable {
     }
 
     /**
-     * Opens a link, and shows it to explorations.
+     * Opens a link to a container in Docker, and shows it to explorations.
      *
      * @param admin as for {@link Snapshots}
      * @param isOwn whether all data has come with this container, so that the testkit may change it
-     * @param published the address that the test knows, if it is not the address of the link
-     * @param versionHint a sentence for the errors of a server that is older than the test expects; otherwise empty
      */
-    public static synchronized ContainerDatabase link(
-            Login admin, boolean isOwn, Optional<String> published, long seed, String versionHint) {
+    public static ContainerDatabase inDocker(Login admin, boolean isOwn, long seed) {
+        return link(new Database(admin, isOwn && admin.hasDriver(), () -> {}), isOwn, Optional.empty(), seed);
+    }
+
+    /**
+     * Opens a link to a server that stands for a container, and shows it to explorations.
+     *
+     * @param published the address that the test knows, if it is not the address of the link
+     */
+    public static ContainerDatabase served(Login admin, OwnPostgres server, Optional<String> published, long seed) {
+        return link(new Database(admin, admin.hasDriver(), () -> {}, Optional.of(server)), true, published, seed);
+    }
+
+    private static synchronized ContainerDatabase link(
+            Database database, boolean isOwn, Optional<String> published, long seed) {
         String name = IntStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> "sql-" + number)
                 .filter(free -> !BY_NAME.containsKey(free))
                 .findFirst()
                 .orElseThrow();
-        ContainerDatabase made = new ContainerDatabase(name, admin, isOwn, published, seed, versionHint);
+        ContainerDatabase made = new ContainerDatabase(name, database, isOwn, published, seed);
         BY_NAME.put(name, made);
         RunningClusters.add(made.member());
         return made;

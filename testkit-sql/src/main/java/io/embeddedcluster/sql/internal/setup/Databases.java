@@ -5,6 +5,7 @@ import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.memory.MemoryServer;
 import io.embeddedcluster.sql.internal.server.PostgresServer;
+import io.embeddedcluster.sql.internal.wire.OwnPostgres;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -38,7 +39,8 @@ public final class Databases {
         return new Database(
                 new Login(direct, user, password),
                 ofContainer.filter(Database::isFresh).isPresent(),
-                () -> {});
+                () -> {},
+                ofContainer.flatMap(Database::own));
     }
 
     private static Database inMemory(String url, String user, String password) {
@@ -60,9 +62,14 @@ public final class Databases {
         Login admin = sharedPostgres();
         String name = "test" + NUMBERS.incrementAndGet();
         Scripts.run(admin, "create database " + name);
-        scripts.forEach(script -> Scripts.run(admin.to(name), script));
+        for (int index = 0; index < scripts.size(); index++) {
+            Scripts.run(admin.to(name), "script " + (index + 1), scripts.get(index));
+        }
         return new Database(
-                admin.to(name), true, () -> Scripts.run(admin, "drop database if exists " + name + " with (force)"));
+                admin.to(name),
+                true,
+                () -> Scripts.run(admin, "drop database if exists " + name + " with (force)"),
+                Optional.of(new OwnPostgres("")));
     }
 
     private static synchronized Login sharedPostgres() {

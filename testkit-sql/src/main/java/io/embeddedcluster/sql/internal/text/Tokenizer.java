@@ -55,6 +55,15 @@ final class Tokenizer {
         return new Token(word.toUpperCase(Locale.ROOT), word, begin);
     }
 
+    /** {@return the index behind the last token} */
+    int index() {
+        return index;
+    }
+
+    void skipTo(int laterIndex) {
+        index = laterIndex;
+    }
+
     private static boolean isOfWord(char sign) {
         return sign >= 0x80 || sign == '_' || sign == '$' || Character.isLetterOrDigit(sign);
     }
@@ -66,10 +75,19 @@ final class Tokenizer {
             } else if (text.startsWith("/*", index)) {
                 skipBlockComment();
             } else if (isAtLineComment()) {
-                skipBehind("\n");
+                skipLine();
             } else {
                 return;
             }
+        }
+    }
+
+    /** In PostgreSQL, a carriage return also ends a line. */
+    private void skipLine() {
+        while (index < text.length()
+                && text.charAt(index) != '\n'
+                && (dialect.isMySql() || text.charAt(index) != '\r')) {
+            index++;
         }
     }
 

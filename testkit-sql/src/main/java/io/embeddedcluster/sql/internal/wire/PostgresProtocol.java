@@ -47,6 +47,7 @@ public final class PostgresProtocol implements Protocol {
     private final PostgresRequests requests = new PostgresRequests(session);
     private final PostgresAnswers answers = new PostgresAnswers(session);
     private final boolean allowsTls;
+    private final @Nullable GuardedRequests guarded;
     private final String versionHint;
     private final Consumer<ByteBuffer> toClient;
     private @Nullable ByteBuffer injectedError;
@@ -62,10 +63,16 @@ public final class PostgresProtocol implements Protocol {
     private boolean isDemoted;
     private boolean endsWithTransaction;
 
-    /** @param allowsTls otherwise the link declines the client's wish for TLS */
-    public PostgresProtocol(boolean allowsTls, String versionHint, Consumer<ByteBuffer> toClient) {
+    /**
+     * Makes the protocol of one connection.
+     *
+     * @param allowsTls otherwise the link declines the client's wish for TLS
+     * @param own null unless the testkit has started the server
+     */
+    public PostgresProtocol(boolean allowsTls, @Nullable OwnPostgres own, Consumer<ByteBuffer> toClient) {
         this.allowsTls = allowsTls;
-        this.versionHint = versionHint;
+        guarded = own == null ? null : new GuardedRequests(requests);
+        versionHint = own == null ? "" : own.versionHint();
         this.toClient = toClient;
     }
 
@@ -77,13 +84,19 @@ public final class PostgresProtocol implements Protocol {
     @Override
     public @Nullable Request nextRequest(WaitingBytes ofClient) {
         injectedError = null;
-        Request request = session.isLoggedIn ? requests.next(ofClient, answers.isCommitDue()) : first(ofClient);
+        Request request = session.isLoggedIn ? later(ofClient) : first(ofClient);
         if (request != null) {
             // A level can hold for one transaction, and a rollback undoes each SET.
             isolation = endsWithTransaction ? "" : isolation;
             endsWithTransaction = maySetIsolation(request) || (endsWithTransaction && session.isInTransaction);
         }
         return request;
+    }
+
+    private @Nullable Request later(WaitingBytes ofClient) {
+        return guarded == null
+                ? requests.next(ofClient, answers.isCommitDue())
+                : guarded.next(ofClient, answers.isCommitDue());
     }
 
     private static boolean maySetIsolation(Request request) {

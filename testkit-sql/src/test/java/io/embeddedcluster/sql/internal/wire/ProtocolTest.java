@@ -88,7 +88,7 @@ class ProtocolTest {
     }
 
     private static List<String> read(boolean isMySql, List<String> transcript, Random random) {
-        Protocol protocol = isMySql ? new MySqlProtocol(false) : new PostgresProtocol(false, "", any -> {});
+        Protocol protocol = isMySql ? new MySqlProtocol(false) : new PostgresProtocol(false, null, any -> {});
         Source client = new Source(transcript.get(0), random);
         Source server = new Source(transcript.get(1), random);
         List<String> seen = new ArrayList<>();

@@ -1,0 +1,112 @@
+package io.embeddedcluster.sql.internal.text;
+
+import io.embeddedcluster.sql.internal.text.Tokenizer.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** The words, signs and strings of a piece of PostgreSQL's SQL. Unlike a {@link Token}, a string keeps its content. */
+record Words(List<Word> all) {
+
+    /** The key of each string. */
+    static final String STRING = "'";
+
+    private static final Word NONE = new Word("", "", 0, 0);
+
+    /**
+     * One word, sign or string.
+     *
+     * @param key a word or a quoted name in capitals, a sign, or {@link #STRING}
+     * @param content of a string; otherwise empty
+     */
+    record Word(String key, String content, int beginIndex, int endIndex) {
+        boolean isString() {
+            return key.equals(STRING);
+        }
+    }
+
+    static Words of(String sql, SqlScanner dialect) {
+        Tokenizer tokenizer = new Tokenizer(sql, dialect);
+        List<Word> all = new ArrayList<>();
+        for (Token token = tokenizer.next(); token != null; token = tokenizer.next()) {
+            String written = sql.substring(token.index(), tokenizer.index());
+            boolean isString =
+                    token.key().isEmpty() && token.name().isEmpty() && written.matches("(?s)['Ee].*|\\$\\D.*");
+            String key = token.key().isEmpty() ? token.name().toUpperCase(Locale.ROOT) : token.key();
+            all.add(new Word(
+                    isString ? STRING : key, isString ? content(written) : "", token.index(), tokenizer.index()));
+        }
+        return new Words(all);
+    }
+
+    /** A string can lack its end, if it is a piece of a statement that a function puts together. */
+    private static String content(String written) {
+        boolean hasTag = written.startsWith("$");
+        String quote = hasTag ? written.substring(0, written.indexOf('$', 1) + 1) : "'";
+        String rest = written.substring(written.indexOf(quote) + quote.length());
+        String content = rest.endsWith(quote) ? rest.substring(0, rest.length() - quote.length()) : rest;
+        if (hasTag) {
+            return content;
+        }
+        String plain = content.replace("''", "'");
+        return written.startsWith("'") ? plain : plain.replace("\\'", "'").replaceAll("\\\\[nrt]", "\n");
+    }
+
+    int size() {
+        return all.size();
+    }
+
+    /** {@return a word; an empty word before the begin and behind the end} */
+    Word at(int index) {
+        return index >= 0 && index < all.size() ? all.get(index) : NONE;
+    }
+
+    String key(int index) {
+        return at(index).key();
+    }
+
+    boolean has(String key) {
+        return indexesOf(key::equals).findAny().isPresent();
+    }
+
+    IntStream indexesOf(Predicate<String> keys) {
+        return IntStream.range(0, all.size()).filter(index -> keys.test(key(index)));
+    }
+
+    Words part(int beginIndex, int endIndex) {
+        return new Words(all.subList(Math.min(beginIndex, endIndex), endIndex));
+    }
+
+    /** {@return the index of the next of some keys outside of further parentheses; else the index of the closing parenthesis, or the size} */
+    int find(int beginIndex, Set<String> keys) {
+        int depth = 0;
+        for (int index = beginIndex; index < all.size(); index++) {
+            String key = key(index);
+            if (depth == 0 && (keys.contains(key) || key.equals(")"))) {
+                return index;
+            }
+            depth += key.equals("(") ? 1 : key.equals(")") ? -1 : 0;
+        }
+        return all.size();
+    }
+
+    /** {@return the pieces between some keys, at each depth of parentheses} */
+    List<Words> split(Set<String> keys) {
+        List<Words> pieces = new ArrayList<>();
+        int begin = 0;
+        for (int end : indexesOf(keys::contains).toArray()) {
+            pieces.add(part(begin, end));
+            begin = end + 1;
+        }
+        pieces.add(part(begin, all.size()));
+        return pieces;
+    }
+
+    /** {@return whether the words begin with CREATE FUNCTION or CREATE PROCEDURE} */
+    boolean createsRoutine() {
+        return key(0).equals("CREATE") && key(key(1).equals("OR") ? 3 : 1).matches("FUNCTION|PROCEDURE");
+    }
+}
