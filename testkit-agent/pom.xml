@@ -12,6 +12,11 @@
   <name>testkit-agent</name>
   <description>The Java agent that lets a worker skip idle time. It is not published alone: testkit-runtime carries its jar as a resource.</description>
 
+  <properties>
+    <!-- JdkFitTest links the private parts of the JDK, which the agent opens for itself. -->
+    <test.argLine>-XX:TieredStopAtLevel=1 --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.io=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</test.argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ow2.asm</groupId>

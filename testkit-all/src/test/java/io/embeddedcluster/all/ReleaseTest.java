@@ -82,7 +82,10 @@ class ReleaseTest {
 
             assertThat(contained)
                     .as("libraries in %s", jar)
-                    .allMatch(name -> listed.stream().anyMatch(each -> each.matcher(name).find()), "in its NOTICE");
+                    .allMatch(
+                            name -> listed.stream()
+                                    .anyMatch(each -> each.matcher(name).find()),
+                            "in its NOTICE");
             assertThat(listed)
                     .as("libraries in the NOTICE of %s", jar)
                     .allMatch(each -> contained.stream().anyMatch(each.asPredicate()), "in the jar");
@@ -100,7 +103,8 @@ class ReleaseTest {
             int fileIndex = name.lastIndexOf('/') + 1;
             if (name.endsWith(".jar")) {
                 jars.add(name.endsWith("/testkit-agent.jar") ? "asm-" : name.substring(fileIndex));
-            } else if (name.endsWith(".class") && (name.startsWith(SHADED) || !name.startsWith("io/embeddedcluster/"))) {
+            } else if (name.endsWith(".class")
+                    && (name.startsWith(SHADED) || !name.startsWith("io/embeddedcluster/"))) {
                 jars.add(JARS_BY_PACKAGE.keySet().stream()
                         .filter(name::contains)
                         .findFirst()

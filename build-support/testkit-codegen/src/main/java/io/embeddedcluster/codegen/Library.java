@@ -34,7 +34,8 @@ record Library(String notice, String license, List<String> jars, String folder) 
                 .lines()
                 .filter(line -> line.startsWith(label))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("a library lacks the line \"" + label + "\":\n" + paragraph))
+                .orElseThrow(
+                        () -> new IllegalArgumentException("a library lacks the line \"" + label + "\":\n" + paragraph))
                 .substring(label.length());
     }
 

@@ -40,8 +40,8 @@ final class Licenses {
         Map<String, byte[]> files = textsOf(listed.stream()
                 .filter(library -> library.hasJar(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "a published jar contains " + name + " (expected: a paragraph for its library in " + LIST + ")")));
+                .orElseThrow(() -> new IllegalArgumentException("a published jar contains " + name
+                        + " (expected: a paragraph for its library in " + LIST + ")")));
         String folder = name.substring(0, name.lastIndexOf('.')) + "/";
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {

@@ -28,6 +28,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.embeddedcluster.fault.Event;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.journal.Log;
 import java.io.IOException;
@@ -130,6 +131,19 @@ public abstract class ModuleRules {
     @Test
     final void theRulesHaveFoundTheCode() {
         assertThat(code).isNotEmpty();
+    }
+
+    /** No module of a system has Spring, so {@code SpringHooksTest} tries the hooks in it. */
+    @Test
+    final void eachHookFitsTheClientsOfTheTests() throws ReflectiveOperationException {
+        for (JavaClass type : code) {
+            if (type.isAssignableTo(SystemTraffic.class)
+                    && type.tryGetMethod("clientCalls").isPresent()) {
+                HookFits.assertAllFit(HookFits.ofClients(type.getName()).stream()
+                        .filter(hook -> !HookFits.isInSpring(hook))
+                        .toList());
+            }
+        }
     }
 
     /** The build gives a module the other modules before or after the relocation, so the names of these types differ between two builds. */

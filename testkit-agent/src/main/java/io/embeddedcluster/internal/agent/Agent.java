@@ -21,15 +21,23 @@ public final class Agent {
 
     private static volatile @Nullable Instrumentation instrumentation;
     private static volatile boolean ownsClock;
+    private static volatile String againstAgent = "";
+    private static volatile String againstJumps = "";
 
     private Agent() {}
 
     /**
-     * The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it.
+     * The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it. On a JDK that it does not know, the
+     * agent does less and prints nothing: see {@link #againstAgent} and {@link #againstJumps}.
      *
      * @param options {@code calls} leaves the clock as it is, and serves only {@link #watchCalls}
      */
     public static void premain(String options, Instrumentation jvm) throws UnmodifiableClassException {
+        JdkFit jdk = JdkFit.ofThisJvm();
+        againstAgent = jdk.againstAgent();
+        if (!againstAgent.isEmpty()) {
+            return;
+        }
         Set<Module> agent = Set.of(Agent.class.getModule());
         jvm.redefineModule(
                 Object.class.getModule(),
@@ -38,9 +46,11 @@ public final class Agent {
                 Map.of("java.lang", agent, "java.io", agent, "sun.nio.ch", agent),
                 Set.of(),
                 Map.of());
-        ownsClock = !"calls".equals(options);
+        if (!"calls".equals(options)) {
+            againstJumps = link(jdk);
+            ownsClock = againstJumps.isEmpty();
+        }
         if (ownsClock) {
-            JdkInternals.link();
             StoppedWaits.clear();
             Set<String> unusedIsLoadedNow = ChangeableFiles.take();
             Waiter.register(Thread.currentThread());
@@ -48,6 +58,26 @@ public final class Agent {
         }
         new Rewriter(TIMEKEEPER, ownsClock).install(jvm);
         instrumentation = jvm;
+    }
+
+    /** {@return why the clock must not jump; empty if it may} */
+    private static String link(JdkFit jdk) {
+        try {
+            JdkInternals.link();
+            return jdk.againstJumps();
+        } catch (LinkageError lacksPart) {
+            return jdk.misfit(String.valueOf(lacksPart.getMessage()));
+        }
+    }
+
+    /** {@return why the agent has not started, so that no other method works; empty if it has} */
+    public static String againstAgent() {
+        return againstAgent;
+    }
+
+    /** {@return why the agent does not own the clock, although its options ask for it; can be empty} */
+    public static String againstJumps() {
+        return againstJumps;
     }
 
     /** {@return whether the clock can jump} */

@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 
-/** All private parts of the JDK that the agent calls. If a JDK lacks one of them, the agent does not start. Threading: any thread. */
+/** All private parts of the JDK that the agent calls. If a JDK lacks one of them, the agent leaves the clock as it is. Threading: any thread. */
 final class JdkInternals {
 
     /** The event of a socket that has data, its end, or a new connection. */
@@ -63,7 +63,7 @@ final class JdkInternals {
             NUMBER = inside(descriptor).findVarHandle(descriptor, "fd", int.class);
             INTERRUPTED = inside(Thread.class).findVarHandle(Thread.class, "interrupted", boolean.class);
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("the agent does not know this JDK", e);
+            throw new LinkageError(String.valueOf(e.getMessage()).replaceFirst("^no such \\w+: ", ""), e);
         }
     }
 
@@ -73,7 +73,11 @@ final class JdkInternals {
         return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
     }
 
-    /** Finds all parts now, because a hook must not be the first user. */
+    /**
+     * Finds all parts now, because a hook must not be the first user.
+     *
+     * @throws LinkageError whose message is the missing part
+     */
     static void link() {
         int unused = number(FileDescriptor.in);
         setInterrupted(Thread.currentThread(), false);

@@ -152,12 +152,7 @@ final class Rewriter implements ClassFileTransformer {
                             int access, String name, String descriptor, String signature, String[] exceptions) {
                         MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
                         if (changesClock) {
-                            code = new Redirections(code, loader, original);
-                            if (JdkPatches.concerns(original.getClassName())) {
-                                code = new JdkPatches(code, original.getClassName(), name + descriptor);
-                            } else if (isDriver(original)) {
-                                code = ChangeableFiles.hookOfDriver(code, access, name + descriptor);
-                            }
+                            code = forClock(code, loader, original, access, name + descriptor);
                         }
                         return WatchedCalls.hook(
                                 code, access, original.getClassName().replace('/', '.') + "." + name, descriptor);
@@ -165,5 +160,19 @@ final class Rewriter implements ClassFileTransformer {
                 },
                 0);
         return rewritten.toByteArray();
+    }
+
+    /**
+     * Returns a visitor that adds the hooks of skipped time to one method.
+     *
+     * @param method the name with the descriptor
+     */
+    static MethodVisitor forClock(
+            MethodVisitor next, @Nullable ClassLoader loader, ClassReader type, int access, String method) {
+        MethodVisitor code = new Redirections(next, loader, type);
+        if (JdkPatches.concerns(type.getClassName())) {
+            return new JdkPatches(code, type.getClassName(), method);
+        }
+        return isDriver(type) ? ChangeableFiles.hookOfDriver(code, access, method) : code;
     }
 }

@@ -1,16 +1,17 @@
 package io.embeddedcluster.internal.catalog;
 
+import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
 
 /**
  * The methods of a system's Java clients that show whose call a request is. Each method has the full name of its class.
- * A client that writes to a blocking socket of its own needs no such method.
+ * A client that writes to a blocking socket of its own needs no such method. {@link HookedLibrary} must list the library of each method.
  *
  * @param receipts the methods that a thread calls when it gets messages
  * @param polls the methods in which a test waits for a message
  */
-public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> polls) {
+public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> polls) implements Serializable {
 
     /** How the calls of a method relate to requests. */
     public enum Kind {
@@ -30,7 +31,8 @@ public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> po
      * @param api of the request; empty if a getter reads it
      * @param getters read the names of the request from the object or its arguments; without getters, the first {@code textCount} texts are the names
      */
-    public record Call(String method, String api, Kind kind, List<String> getters, int textCount) {
+    public record Call(String method, String api, Kind kind, List<String> getters, int textCount)
+            implements Serializable {
 
         /** {@return a method whose first arguments are the names} */
         public static Call withTexts(String method, String api, int textCount) {

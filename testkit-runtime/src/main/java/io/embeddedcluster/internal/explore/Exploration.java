@@ -129,6 +129,7 @@ public record Exploration(
                         RunData.remarkOnUnrestored(
                                 workers.map(Workers::unrestored).orElse(List.of()))
                                 .stream(),
+                        MisfitHooks.remarks(baselines.second().counts().clients(), skipsTime).stream(),
                         search.remarks().stream(),
                         Stream.of("Beyond its plan, this exploration has left " + agenda.furtherCount()
                                         + " cases untried.")

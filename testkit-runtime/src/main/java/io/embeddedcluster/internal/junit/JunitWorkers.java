@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.junit.WorkerOrders.Executed;
 import io.embeddedcluster.internal.store.FixedPorts;
+import io.embeddedcluster.internal.worker.AgentFit;
 import io.embeddedcluster.internal.worker.WorkerCommand;
 import io.embeddedcluster.internal.worker.WorkerJvm;
 import io.embeddedcluster.internal.worker.WorkerLostException;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -38,7 +40,7 @@ final class JunitWorkers implements Workers {
             "org.junit.platform.engine.TestEngine",
             "org.junit.jupiter.engine.JupiterTestEngine");
 
-    private static final Duration END_LIMIT = Duration.ofMinutes(1);
+    private static final Duration ANSWER_LIMIT = Duration.ofMinutes(1);
     private static final int MOST_FRAMES = 30;
 
     private final ExtensionContext context;
@@ -50,6 +52,7 @@ final class JunitWorkers implements Workers {
     private final AtomicReference<String> againstJumps = new AtomicReference<>("");
     private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
     private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
+    private Optional<AgentFit> agent = Optional.empty();
     private boolean keepsContext;
     private List<Runnable> lentPorts = List.of();
 
@@ -63,12 +66,38 @@ final class JunitWorkers implements Workers {
         this.test = test;
     }
 
-    /** Such a method can check what all runs have left in static fields. In a worker, it could also destroy a table that later tests need. */
     @Override
     public Optional<String> obstacle() {
+        return afterAll().or(() -> Optional.of(agent().againstAgent()).filter(reason -> !reason.isEmpty()));
+    }
+
+    /** Such a method can check what all runs have left in static fields. In a worker, it could also destroy a table that later tests need. */
+    private Optional<String> afterAll() {
         return Optional.of("the class has an @AfterAll method, which may need all runs in its JVM; if it does not, set "
                         + WorkerSettings.WORKERS)
                 .filter(any -> test.keepsClass() && TestAnnotations.hasAfterAll(context));
+    }
+
+    private AgentFit agent() {
+        agent = agent.or(() -> Optional.of(askFirstWorker()));
+        return agent.orElseThrow();
+    }
+
+    /** The worker then serves the first run, unless its agent lacks something. */
+    private AgentFit askFirstWorker() {
+        try {
+            WorkerJvm worker = WorkerPool.SHARED.take(command(context, settings.skipsTime()));
+            idle.add(worker);
+            AgentFit fit = (AgentFit) worker.order(new WorkerOrders.ShowAgent(), question -> "", ANSWER_LIMIT);
+            if (!fit.equals(AgentFit.WHOLE)) {
+                discard();
+            }
+            return fit;
+        } catch (WorkerLostException lost) {
+            // The first run meets the same problem, and reports it.
+            discard();
+            return AgentFit.WHOLE;
+        }
     }
 
     @Override
@@ -83,7 +112,7 @@ final class JunitWorkers implements Workers {
 
     @Override
     public boolean maySkipTime() {
-        return settings.skipsTime();
+        return settings.skipsTime() && agent().againstJumps().isEmpty();
     }
 
     @Override
@@ -224,16 +253,18 @@ final class JunitWorkers implements Workers {
 
     @Override
     public List<String> remarks() {
-        return Stream.concat(
-                        remark("The workers could not skip all idle time", againstJumps),
-                        remark("Each case needs a new application context", againstKeeping))
+        return Stream.of(
+                        remark(
+                                "The workers cannot skip idle time",
+                                agent.orElse(AgentFit.WHOLE).againstJumps()),
+                        remark("The workers could not skip all idle time", againstJumps.get()),
+                        remark("Each case needs a new application context", againstKeeping.get()))
+                .flatMap(some -> some)
                 .toList();
     }
 
-    private static Stream<String> remark(String fact, AtomicReference<String> reason) {
-        return Stream.ofNullable(reason.get())
-                .filter(text -> !text.isEmpty())
-                .map(text -> fact + ", because " + text + ".");
+    private static Stream<String> remark(String fact, @Nullable String reason) {
+        return Stream.ofNullable(reason).filter(text -> !text.isEmpty()).map(text -> fact + ", because " + text + ".");
     }
 
     @Override
@@ -263,8 +294,8 @@ final class JunitWorkers implements Workers {
             try {
                 Serializable unusedAnswer = worker.order(
                         new WorkerOrders.EndTest(),
-                        question -> reply(question, new CountDownLatch(0), END_LIMIT),
-                        END_LIMIT);
+                        question -> reply(question, new CountDownLatch(0), ANSWER_LIMIT),
+                        ANSWER_LIMIT);
                 WorkerPool.SHARED.giveBack(worker);
             } catch (WorkerLostException lost) {
                 WorkerPool.SHARED.end(List.of(worker));

@@ -88,7 +88,7 @@ final class WorkerMain {
         while (true) {
             if (!(order instanceof Execute execute)) {
                 test = Optional.empty();
-                answer(order);
+                answer(order instanceof WorkerOrders.ShowAgent ? SkippedTime.fit() : order);
             } else if (execute.test().keepsClass()) {
                 Optional<Throwable> failure =
                         SecondJunit.execute(execute.test().id(), Map.of(KEY, ""), this::parameter);

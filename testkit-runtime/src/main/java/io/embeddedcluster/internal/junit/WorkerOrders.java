@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.worker.AgentFit;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ final class WorkerOrders {
      */
     record Execute(ExploredTest test, Run run, long seed, boolean meetsOthers, boolean keepsContext)
             implements Serializable {}
+
+    /** Asks a worker what its agent cannot do. The answer is an {@link AgentFit}. */
+    record ShowAgent() implements Serializable {}
 
     /** The order to end the class of the explored test. The worker answers with the same message. */
     record EndTest() implements Serializable {}

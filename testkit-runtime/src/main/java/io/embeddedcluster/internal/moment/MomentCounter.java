@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.RequestSubject;
@@ -203,10 +204,16 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     /** {@return what the counter has counted} The clusters must still run, because they know their faults. */
     public MomentCounts counts() {
-        return counts(FaultCatalog.options(moments));
+        List<ClientCalls> clients = moments.testCode().stream()
+                .flatMap(any -> moments.members().stream())
+                .map(member -> member.adapter().traffic().clientCalls())
+                .distinct()
+                .toList();
+        return counts(FaultCatalog.options(moments), clients);
     }
 
-    private synchronized MomentCounts counts(Function<Occurrence, List<MomentCounts.Option>> options) {
+    private synchronized MomentCounts counts(
+            Function<Occurrence, List<MomentCounts.Option>> options, List<ClientCalls> clients) {
         boolean hasInstances = wide.values().stream()
                 .anyMatch(tally -> tally.first.instance().isPresent()
                         && !tally.first.request().api().equals(FaultType.START));
@@ -253,7 +260,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 readers.sources(),
                 List.copyOf(lists),
                 own,
-                wrongAddresses.findings());
+                wrongAddresses.findings(),
+                clients);
     }
 
     private MomentCounts.Count count(MomentCounts.Moment moment, Occurrence first, boolean isOfApplication) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import java.io.Serializable;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
  * @param wrongAddresses one sentence for each instance that reaches a cluster without its own ports
+ * @param clients the methods that have shown whose call a request is; empty for a command
  */
 public record MomentCounts(
         Map<String, Count> bySubject,
@@ -33,7 +35,8 @@ public record MomentCounts(
         List<String> sources,
         List<String> lists,
         OwnCalls ownCalls,
-        List<String> wrongAddresses)
+        List<String> wrongAddresses,
+        List<ClientCalls> clients)
         implements Serializable {
 
     /** If one kind of request of one client has more subjects, all of them are one moment. */

@@ -63,6 +63,7 @@ public final class MomentNames {
 
     /** {@return whether the name of a moment has a part that a user has written in either form} */
     public static boolean contains(String moment, String part) {
-        return moment.contains(part) || (!part.contains(CUT) && Wildcards.occursIn(comparable(moment), comparable(part)));
+        return moment.contains(part)
+                || (!part.contains(CUT) && Wildcards.occursIn(comparable(moment), comparable(part)));
     }
 }

@@ -15,7 +15,9 @@ public final class Wildcards {
     /** {@return whether the whole name fits a text, in which {@code *} stands for any text} */
     public static boolean matches(String name, String withStars) {
         return Pattern.matches(
-                Stream.of(withStars.split("\\*+", -1)).map(Wildcards::expression).collect(Collectors.joining(".*")),
+                Stream.of(withStars.split("\\*+", -1))
+                        .map(Wildcards::expression)
+                        .collect(Collectors.joining(".*")),
                 name);
     }
 

@@ -23,7 +23,10 @@ final class CoroutineTimeouts implements AutoCloseable {
     /** Gets the task of each delay and timeout. */
     static final String SCHEDULE = "kotlinx.coroutines.EventLoopImplBase.schedule";
 
-    private static final String TIMEOUT = "kotlinx.coroutines.EventLoopImplBase$DelayedRunnableTask";
+    static final String TIMEOUT = "kotlinx.coroutines.EventLoopImplBase$DelayedRunnableTask";
+    static final String DEADLINE = "nanoTime";
+    static final String HEAP = "getHeap";
+
     private static final Duration NEVER = Duration.ofDays(1);
     private static final Duration BETWEEN_WAKES = Duration.ofMillis(50);
 
@@ -47,7 +50,7 @@ final class CoroutineTimeouts implements AutoCloseable {
             return;
         }
         try {
-            Field deadline = task.getClass().getField("nanoTime");
+            Field deadline = task.getClass().getField(DEADLINE);
             long nanos = deadline.getLong(task);
             deadline.setLong(task, nanos + NEVER.toNanos());
             deadlineNanos.put((Runnable) task, nanos);
@@ -90,7 +93,7 @@ final class CoroutineTimeouts implements AutoCloseable {
     private boolean isDue() {
         deadlineNanos
                 .keySet()
-                .removeIf(task -> ReflectionSupport.findMethod(task.getClass(), "getHeap")
+                .removeIf(task -> ReflectionSupport.findMethod(task.getClass(), HEAP)
                         .filter(heap -> ReflectionSupport.invokeMethod(heap, task) == null)
                         .isPresent());
         return !due().isEmpty();

@@ -24,12 +24,13 @@ import java.util.stream.Stream;
  */
 public final class TestWaits implements AutoCloseable {
 
+    static final String RUN_BLOCKING = "kotlinx.coroutines.BlockingCoroutine";
+
+    /** This class reads the clock for a wait, although it is not on its stack. */
+    static final String MOCKITO_TIMER = "org.mockito.internal.util.Timer";
+
     private static final String AGENT = "io.embeddedcluster.internal.agent.";
     private static final String MOCKITO = "org.mockito.internal.verification.";
-    private static final String RUN_BLOCKING = "kotlinx.coroutines.BlockingCoroutine";
-
-    /** These classes read the clock for a wait, although they are not on its stack. */
-    private static final Set<String> TIMERS = Set.of("org.mockito.internal.util.Timer");
 
     private static final Pattern JDK = Pattern.compile("(java|jdk|sun|kotlin)\\..*");
     private static final Pattern WAITS_OF_JDK = Pattern.compile(
@@ -155,7 +156,7 @@ public final class TestWaits implements AutoCloseable {
         Duration uncounted = ask(stack, kind, beginNanos, hasTimedOut);
         if (!uncounted.isZero()) {
             // A sleep must end, so that the test looks again. A delay of a coroutine is such a sleep.
-            Set<String> classes = Stream.concat(names(stack), TIMERS.stream())
+            Set<String> classes = Stream.concat(names(stack), Stream.of(MOCKITO_TIMER))
                     .filter(name ->
                             kind != TestWait.Kind.SLEEP || !JDK.matcher(name).matches())
                     .filter(name -> !name.startsWith("kotlinx.")

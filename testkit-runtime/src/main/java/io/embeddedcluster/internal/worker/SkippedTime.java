@@ -45,6 +45,12 @@ public final class SkippedTime {
         return OWNS_CLOCK;
     }
 
+    /** {@return what the agent cannot do on this JDK} Only for a worker. */
+    public static AgentFit fit() {
+        return new AgentFit((String) callAgent("againstAgent").orElseThrow(), (String)
+                callAgent("againstJumps").orElseThrow());
+    }
+
     /** {@return whether {@link #watchCalls} works, as it does in each worker} */
     public static boolean seesCalls() {
         return AGENT.isPresent();

@@ -109,8 +109,8 @@ class AcceptedFindsTest {
     @Test
     void onlyStarsAndNumberSignsAreWildcards() throws IOException {
         String key = "(a|b)+ \\E[x] ^$.{2} \uD83D\uDC22";
-        AcceptedFinds finds = read(
-                "*".repeat(20_000) + ": outage at GET " + key + " because it is rare", StandardCharsets.UTF_8);
+        AcceptedFinds finds =
+                read("*".repeat(20_000) + ": outage at GET " + key + " because it is rare", StandardCharsets.UTF_8);
 
         assertThat(finds.has(TEST, planned("outage", "GET " + key), FindKind.LOST))
                 .isTrue();

@@ -1,0 +1,14 @@
+package io.embeddedcluster.redis.junit;
+
+import io.embeddedcluster.internal.rest.WaitHooks;
+import io.embeddedcluster.support.HookFits;
+import org.junit.jupiter.api.Test;
+
+/** This module has the libraries in which tests wait, for {@link WaitsUntilRestTest}. */
+class WaitHooksTest {
+
+    @Test
+    void eachHookFitsKotlinReactorAndMockito() {
+        HookFits.assertAllFit(WaitHooks.ALL);
+    }
+}

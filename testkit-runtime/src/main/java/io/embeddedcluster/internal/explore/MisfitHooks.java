@@ -1,0 +1,27 @@
+package io.embeddedcluster.internal.explore;
+
+import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientHooks;
+import io.embeddedcluster.internal.catalog.Hook;
+import io.embeddedcluster.internal.rest.WaitHooks;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Names the hooks that an exploration needs, and that do not fit the libraries of the test. Threading: the thread of the exploration. */
+final class MisfitHooks {
+
+    private MisfitHooks() {}
+
+    /** {@return sentences for the summary} */
+    static List<String> remarks(List<ClientCalls> clients, boolean skipsTime) {
+        List<Hook> needed = Stream.concat(
+                        clients.stream().flatMap(each -> ClientHooks.of(each).stream()),
+                        WaitHooks.ALL.stream().filter(any -> skipsTime))
+                .toList();
+        return Hook.misfits(
+                needed,
+                Objects.requireNonNullElse(
+                        Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader()));
+    }
+}

@@ -1,0 +1,20 @@
+package io.embeddedcluster.spring;
+
+import io.embeddedcluster.support.HookFits;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SpringHooksTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "io.embeddedcluster.rabbitmq.internal.catalog.RabbitTraffic",
+                "io.embeddedcluster.jms.internal.catalog.JmsTraffic"
+            })
+    void eachHookFitsSpring(String traffic) throws ReflectiveOperationException {
+        HookFits.assertAllFit(HookFits.ofClients(traffic).stream()
+                .filter(HookFits::isInSpring)
+                .toList());
+    }
+}
