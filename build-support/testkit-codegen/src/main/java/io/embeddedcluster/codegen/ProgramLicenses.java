@@ -55,8 +55,9 @@ public final class ProgramLicenses {
             Path path = program.getPath(file.getKey());
             Files.createDirectories(path.getParent());
             Files.write(path, file.getValue());
-            for (Path entry = path; entry.getNameCount() > 1; entry = entry.getParent()) {
-                Files.getFileAttributeView(entry, BasicFileAttributeView.class).setTimes(time, time, time);
+            for (int nameCount = 2; nameCount <= path.getNameCount(); nameCount++) {
+                Files.getFileAttributeView(path.subpath(0, nameCount), BasicFileAttributeView.class)
+                        .setTimes(time, time, time);
             }
         }
     }
