@@ -33,7 +33,7 @@ public final class ClientHooks {
                 .toList();
     }
 
-    /** {@code clientId} and {@code getClientId} are one getter in two versions of a client, so one of them must fit. */
+    /** Two versions of a client can spell a getter with and without "get", so one of these spellings must fit. */
     private static Stream<Hook> getters(Call call, ClientCalls clients) {
         Hook hook = Hook.in(call.method(), CALLER);
         return call.getters().stream()
