@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.worker;
 import java.io.Serializable;
 
 /**
- * What the agent of a worker cannot do on this JDK.
+ * The limits of a worker's agent on this JDK.
  *
  * @param againstAgent why the agent has not started; empty if it has
  * @param againstJumps why it leaves the clock as it is, although the worker should skip time; can be empty
