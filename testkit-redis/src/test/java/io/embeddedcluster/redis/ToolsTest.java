@@ -23,6 +23,14 @@ import redis.clients.jedis.csc.CacheConfig;
 class ToolsTest {
 
     @Test
+    void configGetAnswersAPatternWithManyStars(RedisCluster redis) {
+        try (Jedis client = RawConnections.jedis(redis.node(1))) {
+            assertThat(client.configGet("*".repeat(40) + "!")).isEmpty();
+            assertThat(client.configGet("*".repeat(40) + "[G-H]z")).containsKey("hz");
+        }
+    }
+
+    @Test
     void monitorShowsCommandsAndScriptsWithoutPasswords(RedisCluster redis) {
         try (Jedis monitor = RawConnections.jedis(redis.node(1));
                 Jedis client = RawConnections.jedis(redis.node(1))) {

@@ -7,6 +7,7 @@ import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Parameter;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.insight.Statistics;
+import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /** The commands that read and change the configuration. */
 public final class ConfigCommands {
@@ -68,10 +68,7 @@ public final class ConfigCommands {
     }
 
     private static boolean matches(String pattern, String name) {
-        String expression = Pattern.quote(pattern.toLowerCase(Locale.ROOT))
-                .replace("*", "\\E.*\\Q")
-                .replace("?", "\\E.\\Q");
-        return name.matches(expression);
+        return new Glob(Bytes.of(pattern.toLowerCase(Locale.ROOT))).matches(Bytes.of(name));
     }
 
     private Reply set(Call call) {
