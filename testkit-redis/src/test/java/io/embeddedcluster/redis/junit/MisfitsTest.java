@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a JDK or with a library that the testkit does not know, an exploration says what it lacks, and still finds the bug. */
+@Tag("explores")
 @Tag("comparison")
 @Timeout(300)
 class MisfitsTest {
