@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.overview.ReportFolder;
 import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.report.Report;
@@ -42,7 +43,7 @@ public final class FailureFile {
      * @return the path, or the reason why the file could not be written
      */
     static String writeJournal(ExtensionContext test, Timeline timeline) {
-        Path file = reports().resolve(nameOfRun(test) + ".journal.txt").toAbsolutePath();
+        Path file = ReportFolder.ofTests().resolve(nameOfRun(test) + ".journal.txt");
         try {
             Files.createDirectories(file.getParent());
             try (PrintWriter out = new PrintWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8))) {
@@ -64,7 +65,7 @@ public final class FailureFile {
      */
     static String writePage(ExtensionContext test, Timeline timeline, Throwable failure, long beginMicros) {
         try {
-            Files.createDirectories(reports());
+            Files.createDirectories(ReportFolder.ofTests());
             Path file = pageOf(test);
             Report report = new Report(name(test), failure.toString(), beginMicros);
             try (OutputStream out = new FileOutputStream(file.toFile())) {
@@ -79,7 +80,7 @@ public final class FailureFile {
 
     /** In a URL, the # before the number of a run would end the path. */
     static Path pageOf(ExtensionContext test) {
-        return reports().resolve(nameOfRun(test).replace("#", "") + ".html");
+        return ReportFolder.ofTests().resolve(nameOfRun(test).replace("#", "") + ".html");
     }
 
     static boolean isOfFind(ExtensionContext test) {
@@ -93,10 +94,9 @@ public final class FailureFile {
                     ? ""
                     : "Output of the application: "
                             + Files.writeString(
-                                    Files.createDirectories(reports())
+                                    Files.createDirectories(ReportFolder.ofTests())
                                             .resolve(FileName.ofTest(name(test) + "." + FileName.ofWords(run))
-                                                    + ".output.txt")
-                                            .toAbsolutePath(),
+                                                    + ".output.txt"),
                                     output)
                             + "\n";
         } catch (IOException unwritable) {
@@ -106,9 +106,7 @@ public final class FailureFile {
 
     /** {@return the path of another file for this test, in a folder that exists} */
     public static Path of(ExtensionContext test, String ending) throws IOException {
-        return Files.createDirectories(reports())
-                .resolve(FileName.ofTest(name(test)) + ending)
-                .toAbsolutePath();
+        return Files.createDirectories(ReportFolder.ofTests()).resolve(FileName.ofTest(name(test)) + ending);
     }
 
     /** All nested runs of a test have its id, so the name of the run keeps the files of two finds apart. */
@@ -123,14 +121,5 @@ public final class FailureFile {
                 .results()
                 .map(part -> part.group(1))
                 .collect(Collectors.joining("."));
-    }
-
-    private static Path reports() {
-        if (Files.isDirectory(Path.of("target"))) {
-            return Path.of("target", "surefire-reports");
-        }
-        return Files.isDirectory(Path.of("build"))
-                ? Path.of("build", "test-results")
-                : Path.of(System.getProperty("java.io.tmpdir"));
     }
 }

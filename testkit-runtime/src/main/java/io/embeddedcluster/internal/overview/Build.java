@@ -51,7 +51,7 @@ record Build(Path folder, long id, Instant begin) {
             return topOfMaven(module).resolve("target");
         }
         if (!Files.isDirectory(module.resolve("build"))) {
-            return Path.of(System.getProperty("java.io.tmpdir"));
+            return ReportFolder.of(module);
         }
         return upFrom(module)
                 .filter(above -> Files.exists(above.resolve("settings.gradle"))
