@@ -40,7 +40,9 @@ class ExploreSwitchTest {
         EngineExecutionResults results = run(ShopTestCase.class, ON, BRIEFLY);
 
         results.testEvents()
-                .assertStatistics(tests -> tests.succeeded(3).failed(0).aborted(0));
+                .assertStatistics(tests -> tests.succeeded(3).failed(1).aborted(0));
+        assertThat(results.testEvents().failed().map(event -> event.getTestDescriptor().getDisplayName()))
+                .containsExactly("aCounts[exploration]");
         assertThat(failures(results)).singleElement().satisfies(failure -> {
             assertThat(failure).hasMessageContaining("\n  Fault  just after INCR of key count (call 1), ");
             assertThat(failure.getSuppressed())

@@ -23,7 +23,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** A retry of the build undoes no result of an exploration. The script {@code .ci/retries} does the same with the real Surefire. */
+/** A retry of the build undoes no result of an exploration. The script {@code .ci/build-tools} does the same with the real tools. */
 @Timeout(300)
 @Tag("explores")
 @Tag("slow")
@@ -37,37 +37,49 @@ class RetriedBuildTest {
 
     /** Surefire selects the failed tests and containers by their unique ids. */
     private static EngineExecutionResults retry(EngineExecutionResults attempt) {
+        return execute(endOf(attempt).stream().map(DiscoverySelectors::selectUniqueId).toArray(DiscoverySelector[]::new));
+    }
+
+    private static List<String> endOf(EngineExecutionResults attempt) {
         List<String> failed = attempt.allEvents()
                 .failed()
                 .map(event -> event.getTestDescriptor().getUniqueId().toString())
                 .toList();
         Retries.endAttempt(failed);
-        EngineTestKit.Builder builder = EngineTestKit.engine("junit-jupiter")
-                .selectors(
-                        failed.stream().map(DiscoverySelectors::selectUniqueId).toArray(DiscoverySelector[]::new));
+        return failed;
+    }
+
+    private static EngineExecutionResults execute(DiscoverySelector... selectors) {
+        EngineTestKit.Builder builder = EngineTestKit.engine("junit-jupiter").selectors(selectors);
         Stream.of(SETTINGS)
                 .map(setting -> setting.split("=", 2))
                 .forEach(setting -> builder.configurationParameter(setting[0], setting[1]));
         return builder.execute();
     }
 
-    private static void assertThatEngineHasFailed(EngineExecutionResults results) {
-        assertThat(results.containerEvents().failed().stream())
-                .anyMatch(event -> event.getTestDescriptor().isRoot());
+    private static void assertThatOnlyTheExplorationHasFailed(EngineExecutionResults results) {
+        results.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(1));
+        assertThat(results.allEvents().failed().map(event -> event.getTestDescriptor().getDisplayName()))
+                .containsExactly("test[exploration]");
     }
 
     @Test
     void findOfTheSwitchFailsEachRetryWithoutASecondExploration() {
         EngineExecutionResults attempt = run(SwitchedTestCase.class, SETTINGS);
         assertThat(failures(attempt)).singleElement().asString().contains(FIND);
+        assertThatOnlyTheExplorationHasFailed(attempt);
+        assertThat(retry(attempt).testEvents().count())
+                .as("tests that could pass in Surefire's retry")
+                .isZero();
 
         for (int count = 0; count < 2; count++) {
-            attempt = retry(attempt);
+            attempt = execute(DiscoverySelectors.selectClass(SwitchedTestCase.class)); // as Gradle does
 
-            assertThat(failures(attempt).get(0)).hasMessageContaining("SwitchedTestCase" + KEPT + "WRONG  key count");
-            assertThatEngineHasFailed(attempt);
+            assertThat(failures(attempt).get(0))
+                    .hasMessageContaining("SwitchedTestCase#test" + KEPT + "WRONG  key count");
+            assertThatOnlyTheExplorationHasFailed(attempt);
             assertThat(summaries(attempt)).isEmpty();
-            attempt.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(0));
+            endOf(attempt);
         }
     }
 
@@ -102,9 +114,8 @@ class RetriedBuildTest {
 
         EngineExecutionResults retried = retry(first);
 
-        retried.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(0));
         assertThat(failures(retried).get(0)).hasMessageContaining(FIND);
-        assertThatEngineHasFailed(retried);
+        assertThatOnlyTheExplorationHasFailed(retried);
     }
 
     @EmbeddedRedis(cluster = false)
@@ -115,6 +126,29 @@ class RetriedBuildTest {
         void test(RedisCluster redis) {
             assertThat(RUNS.incrementAndGet()).isNotEqualTo(2);
             counts(redis);
+        }
+    }
+
+    @Test
+    void flakyTestIsNoUnexploredTestThatOutlastsItsRetry() {
+        EngineExecutionResults first =
+                run(FlakyOrdinaryTestCase.class, SETTINGS[0], "embeddedcluster.explore.fail=unexplored");
+        assertThat(failures(first)).singleElement().asString().contains("is flaky");
+
+        EngineExecutionResults retried = retry(first);
+
+        assertThat(failures(retried)).isEmpty();
+        assertThat(summaries(retried)).singleElement().asString().contains("#test: judged ");
+    }
+
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)
+    static class FlakyOrdinaryTestCase {
+        private static final AtomicInteger RUNS = new AtomicInteger();
+
+        @Test
+        void test(RedisCluster redis) {
+            assertThat(RUNS.incrementAndGet()).as("is flaky").isNotEqualTo(1);
+            Explorations.retrying(redis, client -> client.set("coat", "sold"));
         }
     }
 

@@ -13,8 +13,9 @@ import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.explore.suite.Suite;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.WorkerOrders.Execute;
-import io.embeddedcluster.internal.junit.platform.BuildTool;
-import io.embeddedcluster.internal.junit.platform.SeveralFailures;
+import io.embeddedcluster.internal.junit.platform.FailedTests;
+import io.embeddedcluster.internal.junit.retry.Retries;
+import io.embeddedcluster.internal.overview.ReportFolder;
 import io.embeddedcluster.internal.source.QuarkusTests;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /** A test that has run as an ordinary test, and waits for its exploration. Threading: one thread at a time. */
 final class EndedTest {
@@ -40,6 +42,7 @@ final class EndedTest {
     private final FreshRuns fresh;
     private final Optional<String> obstacle;
     private final boolean isDemanded;
+    private final boolean hasFailed;
     private final boolean hasRunBesideOthers;
     private final long nanos;
     private UsedClusters used;
@@ -53,10 +56,10 @@ final class EndedTest {
 
         this.isDemanded = isDemanded && ended.getExecutionException().isEmpty();
         this.hasRunBesideOthers = ExploreSwitch.isParallel(ended) && declarations.isEmpty();
-        this.obstacle = obstacle(ended, declarations)
-                .or(() -> Optional.of(
-                                "its exploration must follow the last test, and Surefire 2 would then ignore a find (expected: Surefire 3)")
-                        .filter(any -> needsJvmAlone() && BuildTool.ignoresFailureOfEngine()));
+        this.hasFailed = ended.getExecutionException()
+                .filter(thrown -> !(thrown instanceof TestAbortedException))
+                .isPresent();
+        this.obstacle = obstacle(ended, declarations);
         this.used = ExploreSwitch.isParallel(ended) && !hasRunBesideOthers ? UsedClusters.NONE : UsedClusters.of(ended);
     }
 
@@ -92,8 +95,7 @@ final class EndedTest {
 
     /** Only the whole suite shows how to share a limited time. */
     boolean waitsForLastTest() {
-        return !BuildTool.ignoresFailureOfEngine()
-                && (needsJvmAlone() || (exploration.suite().budget().hasLimit() && !isDemanded));
+        return needsJvmAlone() || (exploration.suite().budget().hasLimit() && !isDemanded);
     }
 
     /** An application closes much faster while its servers still run. But a test of another class can still use it. */
@@ -123,23 +125,47 @@ final class EndedTest {
     }
 
     /**
-     * Explores some tests, and publishes their summaries.
+     * Explores some tests, and reports their summaries and failures.
      *
-     * @return the failure that the caller must throw
+     * @return the failures that could not be reported, and that the caller must throw
      */
-    static Optional<AssertionError> exploreAll(List<EndedTest> tests, ExtensionContext reporter) {
-        List<AssertionError> failures = new ArrayList<>();
+    static List<Throwable> exploreAll(List<EndedTest> tests, ExtensionContext reporter) {
+        List<Throwable> unreported = new ArrayList<>();
         tests.forEach(EndedTest::closeApplication);
         for (int index = 0; index < tests.size(); index++) {
             EndedTest test = tests.get(index);
-            test.resultAsFirstOf(tests.size() - index, failures)
-                    .ifPresent(explored -> test.publish(explored, reporter, failures));
+            List<Throwable> failures = test.failuresAsFirstOf(tests.size() - index, reporter);
+            if (!report(failures, test.exploration, reporter)) {
+                unreported.addAll(failures);
+            }
         }
-        return SeveralFailures.report(failures, reporter);
+        return unreported;
+    }
+
+    /** As {@link FailedTests#report}. */
+    static boolean report(List<Throwable> failures, JunitExploration exploration, ExtensionContext reporter) {
+        String name = exploration.spec().test();
+        return FailedTests.report(failures, exploration.test(), name.substring(name.indexOf('#') + 1), reporter);
+    }
+
+    /** Explores the test, unless its exploration has failed in an earlier attempt of the build. */
+    private List<Throwable> failuresAsFirstOf(int testCount, ExtensionContext reporter) {
+        List<Throwable> failures = new ArrayList<>(Retries.keptFailures(exploration.test()));
+        if (!failures.isEmpty()) {
+            return failures;
+        }
+        try {
+            ReportFolder.fix();
+            resultAsFirstOf(testCount, failures).ifPresent(explored -> publish(explored, reporter, failures));
+        } catch (RuntimeException | AssertionError | LinkageError breakdown) {
+            failures.add(breakdown); // a build tool could lose it as the failure of a class
+        }
+        Retries.keepFailures(exploration.test(), failures);
+        return failures;
     }
 
     /** {@return empty if the test uses no cluster after all} */
-    private Optional<Explored> resultAsFirstOf(int testCount, List<AssertionError> finds) {
+    private Optional<Explored> resultAsFirstOf(int testCount, List<Throwable> finds) {
         Suite suite = exploration.suite().firstOf(testCount);
         if (obstacle.isPresent()) {
             return Optional.of(Explored.notAtAll(exploration.spec(), obstacle.get()));
@@ -170,10 +196,13 @@ final class EndedTest {
         return !used.members().isEmpty();
     }
 
-    private void publish(Explored explored, ExtensionContext reporter, List<AssertionError> failures) {
+    private void publish(Explored explored, ExtensionContext reporter, List<Throwable> failures) {
         Explored marked = isDemanded ? explored : explored.bySwitch();
         Summary summary = marked.summary();
         exploration.publish(marked, reporter);
+        if (hasFailed) {
+            return; // its own failure fails the build, unless a retry mends it and explores it
+        }
         summary.complaint(exploration.spec().failures())
                 .or(() -> Optional.of(summary.text().strip())
                         .filter(any -> isDemanded && !summary.obstacle().isEmpty()))
@@ -182,7 +211,7 @@ final class EndedTest {
     }
 
     /** A test can need the topics or queues that a static initializer has created in its lasting cluster. */
-    private Explored explore(Suite suite, List<AssertionError> finds) {
+    private Explored explore(Suite suite, List<Throwable> finds) {
         List<Explored> attempts = new ArrayList<>();
         for (UndeclaredRun.Mode mode : used.modes()) {
             Explored explored = explore(suite, exploration.describe(false, mode), finds);
@@ -195,7 +224,7 @@ final class EndedTest {
         return attempts.get(0);
     }
 
-    private Explored explore(Suite suite, WorkerOrders.ExploredTest test, List<AssertionError> finds) {
+    private Explored explore(Suite suite, WorkerOrders.ExploredTest test, List<Throwable> finds) {
         ExplorationSpec spec = exploration.spec();
         List<NestedRun> runs = new ArrayList<>();
         Optional<Explored> explored;

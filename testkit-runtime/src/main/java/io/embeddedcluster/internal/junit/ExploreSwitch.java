@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.junit.retry.Retries;
-import io.embeddedcluster.internal.world.Closings;
+import io.embeddedcluster.internal.junit.platform.FailedTests;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,14 +40,17 @@ final class ExploreSwitch {
     private final Map<String, EndedTest> candidates = new LinkedHashMap<>();
     private boolean hasExplored;
 
-    /** The explorations and failures that follow the last test of JUnit. */
-    private record Deferred(List<EndedTest> tests, List<Runnable> failures) {
+    /**
+     * The explorations that follow the last test of JUnit.
+     *
+     * @param unreported the failures of all explorations that could not become {@link FailedTests}
+     */
+    private record Deferred(List<EndedTest> tests, List<Throwable> unreported) {
         void run(ExtensionContext root) {
-            EndedTest.exploreAll(EndedTest.byUrgency(tests), root)
-                    .ifPresent(failure -> failures.add(() -> {
-                        throw failure;
-                    }));
-            Closings.runAll(failures);
+            unreported.addAll(EndedTest.exploreAll(EndedTest.byUrgency(tests), root));
+            if (!unreported.isEmpty()) {
+                throw FailedTests.together(unreported);
+            }
         }
     }
 
@@ -164,11 +166,7 @@ final class ExploreSwitch {
         }
     }
 
-    /**
-     * Explores the tests, if this class is the outermost class. Some tests follow after the last test instead.
-     *
-     * @throws AssertionError with the first find
-     */
+    /** Explores the tests, if this class is the outermost class. Some tests follow after the last test instead. */
     synchronized void exploreAfter(ExtensionContext ended) {
         if (!ended.getUniqueId().equals(outermost.getUniqueId())) {
             return;
@@ -177,22 +175,7 @@ final class ExploreSwitch {
         if (!candidates.isEmpty()) {
             emptyStaticFields();
         }
-
-        try {
-            exploreAll();
-        } catch (AssertionError | RuntimeException failure) {
-            if (Retries.isRetriedInSameJvm(outermost)) {
-                failEngine(failure);
-            }
-            throw failure;
-        }
-    }
-
-    /** observed: with retries, Surefire 3.5.5 and 3.5.6 count each failure of a class as a flake if one of its tests has passed. */
-    private void failEngine(Throwable failure) {
-        deferred.failures().add(() -> {
-            throw new AssertionError(failure.getMessage(), failure);
-        });
+        exploreAll();
     }
 
     private synchronized void exploreAll() {
@@ -202,14 +185,10 @@ final class ExploreSwitch {
         hasExplored = true;
         List<EndedTest> all = List.copyOf(candidates.values());
         candidates.clear();
-        Retries.repeatFailure(outermost);
         all.stream().filter(EndedTest::waitsForLastTest).forEach(deferred.tests()::add);
-        EndedTest.exploreAll(
-                        all.stream().filter(test -> !test.waitsForLastTest()).toList(), outermost)
-                .ifPresent(failure -> {
-                    Retries.keepFailure(outermost, String.valueOf(failure.getMessage()));
-                    throw failure;
-                });
+        List<EndedTest> now =
+                all.stream().filter(test -> !test.waitsForLastTest()).toList();
+        deferred.unreported().addAll(EndedTest.exploreAll(now, outermost));
     }
 
     /** The nested runs fill these fields again. */

@@ -5,7 +5,9 @@ import io.embeddedcluster.internal.explore.Failures;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.QuietRun;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.junit.platform.BuildTool;
 import io.embeddedcluster.internal.junit.retry.Retries;
+import io.embeddedcluster.internal.overview.ReportFolder;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +58,7 @@ public abstract class ExploreTemplate implements FaultTemplate {
         try {
             Attributes attributes = attributes(context.getRequiredTestMethod());
             ExtensionContext outermost = ClusterDeclaration.outermostClass(context);
-            if (Retries.isRetriedInSameJvm(outermost) || Retries.hasKeptFailure(outermost)) {
+            if (Retries.isRetriedInSameJvm(outermost)) {
                 // Surefire retries only the numbers that have failed, so no other invocation could show a find.
                 Postponing retry = new Postponing(JunitExploration.of(context, attributes, 1));
                 return Stream.<TestTemplateInvocationContext>generate(() -> retry)
@@ -127,6 +129,7 @@ public abstract class ExploreTemplate implements FaultTemplate {
     private record Invocations(FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
 
         void explore(JunitExploration exploration) {
+            ReportFolder.fix();
             try {
                 runs.replaceClustersOfOwner(0); // the application of an earlier test must not work beside the workers
                 exploration
@@ -159,7 +162,7 @@ public abstract class ExploreTemplate implements FaultTemplate {
             if (explored.summary().hasFinds(failures)
                     || complaint.isPresent()
                     || !explored.failuresOfWorkers().isEmpty()) {
-                Retries.keepFailure(runs.template(), explored.summary().text());
+                keepFailure(exploration, explored.summary().text());
             }
             explored.timeInWorker()
                     .filter(any -> !explored.summary().hasFinds(failures) && complaint.isEmpty())
@@ -173,6 +176,16 @@ public abstract class ExploreTemplate implements FaultTemplate {
             complaint.ifPresent(
                     text -> executeQuietly(new ReportingInvocation("summary", Optional.of(new AssertionError(text)))));
             exploration.publish(explored, runs.template());
+        }
+
+        /** A note can miss the new JVM of Gradle's retry. Its runs could then pass under the names of the failed runs. */
+        private void keepFailure(JunitExploration exploration, String summary) {
+            Retries.keepFailure(runs.template(), summary);
+            if (BuildTool.isJvmOfGradle()) {
+                Throwable verdict =
+                        new AssertionError(summary.strip().lines().findFirst().orElse(""));
+                EndedTest.report(List.of(verdict), exploration, runs.template());
+            }
         }
 
         private void executeQuietly(WatchedInvocation invocation) {

@@ -25,7 +25,7 @@ record ClosingLines(List<Summary> summaries) {
                 (reason, tests) -> lines.add("Not explored: " + String.join(", ", tests) + ", because " + reason));
         if (count(Result.NOT_TRIED::equals) > 0 && count(Result::isFind) == 0) {
             lines.add(
-                    "The untried cases can still show a bug. To try them, build again without \"clean\", or raise embeddedcluster.explore.seconds.");
+                    "The untried cases can still show a bug. To try them, build again without \"clean\" (with --rerun if Gradle skips the tests), or raise embeddedcluster.explore.seconds.");
         }
         return lines;
     }

@@ -8,9 +8,6 @@ public enum BuildTool {
     MAVEN("org.apache.maven.surefire."),
     GRADLE("org.gradle.");
 
-    private static final boolean IS_SUREFIRE_2 =
-            BuildTool.class.getResource("/org/apache/maven/surefire/providerapi/AbstractProvider.class") != null;
-
     private final String prefix;
 
     BuildTool(String prefix) {
@@ -29,8 +26,8 @@ public enum BuildTool {
                 && callers.stream().noneMatch(name -> name.startsWith("org.junit.platform.engine."));
     }
 
-    /** {@return whether the build passes although the engine of JUnit has failed} observed: Surefire 2.22.2 does so. Surefire 3 has moved this class. */
-    public static boolean ignoresFailureOfEngine() {
-        return IS_SUREFIRE_2;
+    /** {@return whether Gradle has started this JVM} */
+    public static boolean isJvmOfGradle() {
+        return System.getProperty("org.gradle.test.worker") != null;
     }
 }

@@ -1,12 +1,16 @@
 package io.embeddedcluster.internal.junit.retry;
 
+import io.embeddedcluster.internal.junit.platform.FailedTests;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
@@ -27,28 +31,46 @@ public final class Retries {
 
     private Retries() {}
 
-    /** Takes note of a failure of a class or test template that no retry may undo. */
+    /** Takes note of a failure of a test template that no retry may undo. */
     public static synchronized void keepFailure(ExtensionContext context, String message) {
-        PRESENT_NOTES.put(
-                context.getUniqueId(),
-                context.getRequiredTestClass().getName()
-                        + context.getTestMethod()
-                                .map(method -> "#" + method.getName())
-                                .orElse("")
-                        + " has failed in this build, and a retry does not undo this failure: "
-                        + message.strip().lines().findFirst().orElse(""));
+        PRESENT_NOTES.put(context.getUniqueId(), noteOn(context, message));
     }
 
-    /** {@return whether an earlier attempt of this class or test template has kept a failure} */
-    public static synchronized boolean hasKeptFailure(ExtensionContext context) {
-        return EARLIER_NOTES.containsKey(context.getUniqueId());
-    }
-
-    /** Throws an {@link AssertionError} if an earlier attempt of this class or test template has kept a failure. */
+    /** Throws an {@link AssertionError} if an earlier attempt of this test template has kept a failure. */
     public static synchronized void repeatFailure(ExtensionContext context) {
-        if (hasKeptFailure(context)) {
+        if (EARLIER_NOTES.containsKey(context.getUniqueId())) {
             throw new AssertionError(EARLIER_NOTES.get(context.getUniqueId()));
         }
+    }
+
+    /** Takes note of the {@link FailedTests} of an exploration. */
+    public static synchronized void keepFailures(ExtensionContext test, List<Throwable> failures) {
+        for (int index = 0; index < failures.size(); index++) {
+            Throwable failure = failures.get(index);
+            PRESENT_NOTES.put(
+                    idOfFailure(test, index),
+                    noteOn(test, Objects.requireNonNullElse(failure.getMessage(), failure.toString())));
+        }
+    }
+
+    /** {@return one failure for each failure that an earlier attempt has kept for this test} Gradle's retry misses each test that does not come again. */
+    public static synchronized List<Throwable> keptFailures(ExtensionContext test) {
+        return IntStream.iterate(0, index -> index + 1)
+                .mapToObj(index -> EARLIER_NOTES.get(idOfFailure(test, index)))
+                .takeWhile(Objects::nonNull)
+                .<Throwable>map(AssertionError::new)
+                .toList();
+    }
+
+    private static String idOfFailure(ExtensionContext test, int index) {
+        return test.getUniqueId() + "/[failure:" + index + "]";
+    }
+
+    private static String noteOn(ExtensionContext context, String message) {
+        return context.getRequiredTestClass().getName()
+                + context.getTestMethod().map(method -> "#" + method.getName()).orElse("")
+                + " has failed in this build, and a retry does not undo this failure: "
+                + message.strip().lines().findFirst().orElse("");
     }
 
     /** {@return the seed with which this invocation of a test template has failed in an earlier attempt, or else the new seed} */
@@ -83,7 +105,9 @@ public final class Retries {
     public static synchronized Map<String, String> endAttempt(Collection<String> failed) {
         Map<String, String> notes = new HashMap<>(PRESENT_NOTES);
         PRESENT_NOTES.clear();
-        notes.keySet().removeIf(id -> failed.stream().noneMatch(other -> id.startsWith(other) || other.startsWith(id)));
+        List<String> origins = failed.stream().map(FailedTests::originOf).toList();
+        notes.keySet()
+                .removeIf(id -> origins.stream().noneMatch(other -> id.startsWith(other) || other.startsWith(id)));
         EARLIER_FAILURES.addAll(failed);
         EARLIER_NOTES.putAll(notes);
         return notes;
