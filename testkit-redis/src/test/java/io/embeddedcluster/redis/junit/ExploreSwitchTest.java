@@ -41,7 +41,9 @@ class ExploreSwitchTest {
 
         results.testEvents()
                 .assertStatistics(tests -> tests.succeeded(3).failed(1).aborted(0));
-        assertThat(results.testEvents().failed().map(event -> event.getTestDescriptor().getDisplayName()))
+        assertThat(results.testEvents()
+                        .failed()
+                        .map(event -> event.getTestDescriptor().getDisplayName()))
                 .containsExactly("aCounts[exploration]");
         assertThat(failures(results)).singleElement().satisfies(failure -> {
             assertThat(failure).hasMessageContaining("\n  Fault  just after INCR of key count (call 1), ");

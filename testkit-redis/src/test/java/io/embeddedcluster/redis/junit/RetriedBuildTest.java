@@ -37,7 +37,8 @@ class RetriedBuildTest {
 
     /** Surefire selects the failed tests and containers by their unique ids. */
     private static EngineExecutionResults retry(EngineExecutionResults attempt) {
-        return execute(endOf(attempt).stream().map(DiscoverySelectors::selectUniqueId).toArray(DiscoverySelector[]::new));
+        return execute(
+                endOf(attempt).stream().map(DiscoverySelectors::selectUniqueId).toArray(DiscoverySelector[]::new));
     }
 
     private static List<String> endOf(EngineExecutionResults attempt) {
@@ -59,7 +60,9 @@ class RetriedBuildTest {
 
     private static void assertThatOnlyTheExplorationHasFailed(EngineExecutionResults results) {
         results.testEvents().assertStatistics(tests -> tests.succeeded(1).failed(1));
-        assertThat(results.allEvents().failed().map(event -> event.getTestDescriptor().getDisplayName()))
+        assertThat(results.allEvents()
+                        .failed()
+                        .map(event -> event.getTestDescriptor().getDisplayName()))
                 .containsExactly("test[exploration]");
     }
 

@@ -290,7 +290,8 @@ class WorkersTest {
         for (Class<?> testCase : List.of(StaticFieldTestCase.class, PerClassTestCase.class)) {
             EngineExecutionResults results = run(testCase, TWO);
 
-            results.testEvents().assertStatistics(tests -> tests.started(2).succeeded(1).failed(1));
+            results.testEvents()
+                    .assertStatistics(tests -> tests.started(2).succeeded(1).failed(1));
             assertThat(failures(results)).singleElement().asString().contains("but was: \"2\". Found in run ");
             assertThat(summary(results)).contains("TestCase#test: ").doesNotContain("The cases run");
         }
