@@ -188,7 +188,12 @@ final class ExploreSwitch {
         all.stream().filter(EndedTest::waitsForLastTest).forEach(deferred.tests()::add);
         List<EndedTest> now =
                 all.stream().filter(test -> !test.waitsForLastTest()).toList();
-        deferred.unreported().addAll(EndedTest.exploreAll(now, outermost));
+        List<Throwable> unreported = EndedTest.exploreAll(now, outermost);
+        if (!unreported.isEmpty()) {
+            // Some build tools lose the failure of a class, and others the failure of the engine. So both fail.
+            deferred.unreported().addAll(unreported);
+            throw FailedTests.together(unreported);
+        }
     }
 
     /** The nested runs fill these fields again. */
