@@ -43,6 +43,17 @@ class SendsOfMainSourcesTest {
                 static void place(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
             }
             """;
+    private static final String PRICES = """
+            class Prices {
+                static void announce(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
+            }
+            """;
+    private static final String POM = """
+            <project><artifactId>shop</artifactId><dependencies>
+                <dependency><artifactId>latest-prices</artifactId></dependency>
+                <dependency><artifactId>shop-test-support</artifactId><scope>test</scope></dependency>
+            </dependencies></project>
+            """;
     private static final String TESTS = """
             import io.embeddedcluster.rabbitmq.junit.*;
             @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
@@ -70,6 +81,18 @@ class SendsOfMainSourcesTest {
                     channel.basicConsume("answers", true, (tag, answer) -> paid.complete(answer), tag -> {});
                     channel.basicPublish("shop", "orders", null, null);
                     paid.get(15, java.util.concurrent.TimeUnit.SECONDS);
+                }
+            }
+            @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
+            class CallsModules {
+                @io.embeddedcluster.world.junit.ExploreTest(except = {"lose-", "close-", "late-", "outage", "restart-", "block", "MESSAGE", "then"})
+                void test(Channel channel) throws Exception {
+                    var seen = new java.util.concurrent.Semaphore(0);
+                    Shop.listen(channel, (tag, order) -> seen.release());
+                    Orders.place(channel);
+                    seen.acquire();
+                    Prices.announce(channel);
+                    org.junit.jupiter.api.Assertions.assertTrue(seen.tryAcquire(15, java.util.concurrent.TimeUnit.SECONDS));
                 }
             }
             class CallsClient { void test(Channel channel) throws Exception { channel.basicPublish("", "", null, null); } }
@@ -104,9 +127,18 @@ class SendsOfMainSourcesTest {
                 new URL[] {
                     compile(MAIN, "shop/target/classes"),
                     compile(SUPPORT, "shop-test-support/target/classes"),
+                    compile(PRICES, "latest-prices/target/classes"),
                     compile(TESTS, "shop/target/test-classes")
                 },
                 SendsOfMainSourcesTest.class.getClassLoader());
+        Files.writeString(folder.resolve("shop/pom.xml"), POM);
+        for (String module : List.of("latest-prices", "shop-test-support")) {
+            Files.writeString(
+                    folder.resolve(module + "/pom.xml"), "<project><artifactId>" + module + "</artifactId></project>");
+        }
+        Files.writeString(
+                folder.resolve("pom.xml"),
+                "<project><modules><module>latest-prices</module><module>shop-test-support</module></modules></project>");
     }
 
     private static URL compile(String code, String place) throws IOException {
@@ -166,6 +198,14 @@ class SendsOfMainSourcesTest {
         assertThat(Summaries.of(project.loadClass("shop.PlaysTheBank"), Map.of("fail", "none")))
                 .contains(" 0 violations, 1 deadline, 0 unknown", "nack [2]\n")
                 .doesNotContain("nack [1", "nack [3");
+    }
+
+    /** The first message comes from a module of helpers, and the second from a module of the application. */
+    @Test
+    void buildSaysWhichModuleGetsFaultsAndTheSummaryNamesTheOther() throws Exception {
+        assertThat(Summaries.of(project.loadClass("shop.CallsModules"), Map.of("fail", "none")))
+                .contains("nack [2]\n", "The calls of the module shop-test-support count as the test's")
+                .doesNotContain("nack [1", "latest-prices");
     }
 
     @Test

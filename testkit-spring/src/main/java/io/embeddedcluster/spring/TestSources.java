@@ -1,6 +1,8 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.internal.source.TestCode;
 import java.lang.annotation.Annotation;
+import java.util.List;
 import java.util.Objects;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -10,26 +12,37 @@ final class TestSources {
     private final Class<?> testClass;
     private final boolean isApplicationElsewhere;
 
+    /** Otherwise the module that seems to be a helper can be the application. */
+    private final boolean isApplicationOutsideOfHelpers;
+
     TestSources(ApplicationContext context, Class<?> testClass) {
         this.testClass = testClass;
-        this.isApplicationElsewhere =
+        List<Class<?>> configurations =
                 ClusterBeans.firstType("org.springframework.boot.SpringBootConfiguration").stream()
                         .flatMap(annotation ->
                                 context
                                         .getBeansWithAnnotation(annotation.asSubclass(Annotation.class))
                                         .values()
                                         .stream())
-                        .anyMatch(configuration -> !isBesideTest(configuration.getClass()));
+                        .<Class<?>>map(Object::getClass)
+                        .toList();
+        this.isApplicationElsewhere = !configurations.stream().allMatch(this::isBesideTest);
+        this.isApplicationOutsideOfHelpers = !configurations.stream().allMatch(this::isTestCode);
     }
 
-    /** {@return whether a class comes from the sources of the tests, although the application has other sources} */
+    /** {@return whether a class comes from the sources of the tests or of their helpers, although the application has other sources} */
     boolean have(Class<?> type) {
-        return isApplicationElsewhere && isBesideTest(type);
+        return isApplicationElsewhere && (isBesideTest(type) || (isApplicationOutsideOfHelpers && isTestCode(type)));
     }
 
     private boolean isBesideTest(Class<?> type) {
         return Objects.equals(
                 ClassUtils.getUserClass(type).getProtectionDomain().getCodeSource(),
                 testClass.getProtectionDomain().getCodeSource());
+    }
+
+    private boolean isTestCode(Class<?> type) {
+        return TestCode.of(testClass)
+                .isOfTestSources(ClassUtils.getUserClass(type).getName());
     }
 }

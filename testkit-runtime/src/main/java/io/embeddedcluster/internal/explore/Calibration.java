@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.rest.Hold;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the fastest way in which a test passes without faults: side by side with skipped time, alone, in real time, or in its own JVM. A way counts
@@ -39,12 +40,7 @@ final class Calibration {
      * @param hasRunInOwnJvm whether the test has run without faults outside of the workers
      */
     record Calibrated(
-            Way way,
-            Outcome first,
-            Outcome second,
-            SharedStores stores,
-            Optional<String> remark,
-            boolean hasRunInOwnJvm) {
+            Way way, Outcome first, Outcome second, SharedStores stores, List<String> remarks, boolean hasRunInOwnJvm) {
 
         Baselines baselines() {
             return new Baselines(
@@ -69,14 +65,22 @@ final class Calibration {
         if (fastest.isPresent()) {
             return fastest;
         }
+        Optional<Workers> inRealTime = workers.filter(Workers::maySkipTime);
+        // The JVM of the test shows a failure best, but it can fail only because it meets the files of an earlier run.
+        if (inRealTime.filter(Workers::differFromOwnJvm).isPresent()) {
+            return inWorkers(inRealTime.get(), false).or(() -> afterOwnJvm(Optional.empty()));
+        }
+        return afterOwnJvm(inRealTime);
+    }
+
+    /** @param inRealTime the workers that get a further try if the test passes in its own JVM */
+    private Optional<Calibrated> afterOwnJvm(Optional<Workers> inRealTime) {
         Outcome first = alone(own, QuietRun.first());
         hasRunInOwnJvm = true;
         if (!first.hasPassed()) {
             return Optional.empty();
         }
-        return workers.filter(Workers::maySkipTime)
-                .flatMap(given -> inWorkers(given, false))
-                .or(() -> withoutWorkers(first));
+        return inRealTime.flatMap(given -> inWorkers(given, false)).or(() -> withoutWorkers(first));
     }
 
     /** The clock of a server in another process does not jump. */
@@ -185,8 +189,10 @@ final class Calibration {
                     .orElse(reason);
             String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
                     + second().baseline().orElseThrow().adviceOnData();
-            Optional<String> remark = Optional.of(remarks.strip()).filter(text -> !text.isEmpty());
-            return Optional.of(new Calibrated(way, first, second(), stores, remark, hasRunInOwnJvm));
+            List<String> all = Stream.concat(Stream.of(remarks.strip()), second().remarksOnCode().stream())
+                    .filter(text -> !text.isEmpty())
+                    .toList();
+            return Optional.of(new Calibrated(way, first, second(), stores, all, hasRunInOwnJvm));
         }
     }
 

@@ -116,7 +116,7 @@ public record Exploration(
         List<String> remarks = Stream.of(
                         warning.stream(),
                         runs.reasonToStop().stream(),
-                        calibrated.remark().stream(),
+                        calibrated.remarks().stream(),
                         Stream.of("The test fails if it looks only at rest, so the testkit holds it "
                                         + (hold.equals(Hold.NONE) ? "in no wait." : "only in its last wait."))
                                 .filter(any -> skipsTime && hold.scope() != Hold.Scope.EACH_WAIT),

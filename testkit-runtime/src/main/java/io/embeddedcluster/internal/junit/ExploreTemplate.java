@@ -189,7 +189,8 @@ public abstract class ExploreTemplate implements FaultTemplate {
         }
 
         private void executeQuietly(WatchedInvocation invocation) {
-            QuietConsole.unlessFailed(runs.template(), () -> fails(invocation));
+            QuietConsole.unlessFailed(
+                    runs.template(), () -> FreshRuns.withoutOldStores(runs.template(), () -> fails(invocation)));
         }
 
         /** Executes an invocation. Afterwards, its application context must not work beside the workers. */

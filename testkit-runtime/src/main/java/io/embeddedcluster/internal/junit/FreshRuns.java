@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.explore.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.worker.StreamsDefault;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -52,6 +53,11 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
                 .flatMap(ClusterDeclaration::otherOwner)
                 .filter(any -> KeptContext.started().isEmpty())
                 .ifPresent(owner -> owner.replace(template, seed));
+    }
+
+    /** Executes a run in the test's own JVM without the old stores of Kafka Streams, unless other tests can start Streams meanwhile. */
+    static <T> T withoutOldStores(ExtensionContext test, Supplier<T> run) {
+        return ExploreSwitch.isParallel(test) ? run.get() : StreamsDefault.inNewFolder(run);
     }
 
     /** Executes a run in the test's own JVM, and undoes it in the databases of containers, unless other tests can use them meanwhile. */

@@ -94,7 +94,7 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
     Optional<Explored> run(Runner own, WorkerOrders.ExploredTest described, Suite place) {
         return new Exploration(
                         spec,
-                        own,
+                        (run, seed) -> FreshRuns.withoutOldStores(test, () -> own.begin(run, seed)),
                         workers.hasWorkers()
                                 ? Optional.of(new JunitWorkers(test, workers, described))
                                 : Optional.empty(),

@@ -56,8 +56,11 @@ final class JunitWorkers implements Workers {
     private boolean keepsContext;
     private List<Runnable> lentPorts = List.of();
 
-    /** Whether each run without faults has left files. A library unpacks its own files only once. */
-    private volatile boolean haveTemporaryFiles = true;
+    /** Whether a run without faults has left files. */
+    private volatile boolean hasLeftFiles;
+
+    /** Whether a run without faults has passed and left no file. A library unpacks its own files only once. */
+    private volatile boolean hasPassedWithoutFiles;
 
     JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
         this.context = context;
@@ -201,10 +204,8 @@ final class JunitWorkers implements Workers {
             againstJumps.compareAndSet("", executed.obstacle());
             againstKeeping.compareAndSet("", executed.againstKeeping());
             unrestored.addAll(executed.unrestored());
-            if (!executed.hasTemporaryFiles()
-                    && !order.run().hasFaults()
-                    && executed.outcome().hasPassed()) {
-                haveTemporaryFiles = false;
+            if (!order.run().hasFaults()) {
+                noteFiles(executed);
             }
             if (executed.outcome().isReported()) {
                 System.out.print(
@@ -223,6 +224,14 @@ final class JunitWorkers implements Workers {
             } else {
                 WorkerPool.SHARED.end(List.of(worker));
             }
+        }
+    }
+
+    private void noteFiles(Executed executed) {
+        if (executed.hasTemporaryFiles()) {
+            hasLeftFiles = true;
+        } else if (executed.outcome().hasPassed()) {
+            hasPassedWithoutFiles = true;
         }
     }
 
@@ -274,7 +283,7 @@ final class JunitWorkers implements Workers {
 
     @Override
     public boolean differFromOwnJvm() {
-        return haveTemporaryFiles || WorkerProperties.differ();
+        return (hasLeftFiles && !hasPassedWithoutFiles) || WorkerProperties.differ();
     }
 
     @Override

@@ -152,7 +152,8 @@ final class WorkerMain {
         RunData.undoAfter(() -> orders.next().isPresent() && kept.obstacle().isEmpty()
                         ? kept.serve(orders)
                         : Optional.of(execution.apply(first.run())))
-                .ifPresent(this::answerRun);
+                // Otherwise the next order waits already, and the context has closed only now.
+                .ifPresentOrElse(this::answerRun, folders::beginRun);
     }
 
     private void takeOrder() {
@@ -165,7 +166,9 @@ final class WorkerMain {
                 // Spring reads the seed before any extension can give it.
                 System.setProperty(ConfigurationParameters.WORLD_SEED, Long.toString(execute.seed()));
             }
-            folders.beginRun();
+            if (KeptContext.current().isEmpty()) {
+                folders.beginRun();
+            }
             storesOfRun = execute.run().watchStores(stores);
             Thread main = Thread.currentThread();
             alarm = Optional.of(alarms.schedule(
@@ -229,7 +232,7 @@ final class WorkerMain {
                 kept.obstacle().orElse(""),
                 KeptContext.current().isEmpty() && leftovers.spoilWorker(),
                 RunData.takeUnrestored(),
-                folders.endRun()));
+                folders.hasData()));
     }
 
     /** JUnit wraps the failure of a resource that it closes, or adds it to an earlier failure. */

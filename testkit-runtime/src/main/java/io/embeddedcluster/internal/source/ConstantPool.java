@@ -62,8 +62,13 @@ final class ConstantPool {
             if (file == null) {
                 throw new IOException(type + " has no class file");
             }
-            return new ConstantPool(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
+            return of(file.readAllBytes());
         }
+    }
+
+    /** @throws IOException if the file has an unknown format */
+    static ConstantPool of(byte[] file) throws IOException {
+        return new ConstantPool(new DataInputStream(new ByteArrayInputStream(file)));
     }
 
     /** {@return the names of classes, also in fields and annotations} A text can look like such a name. */

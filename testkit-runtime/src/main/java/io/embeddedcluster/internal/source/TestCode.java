@@ -31,6 +31,7 @@ public final class TestCode {
 
     private final Class<?> test;
     private final Set<String> classesOfTest;
+    private final Project project;
     private final Map<String, Origin> origins;
     private final Set<String> beans;
     private final ClassFiles files;
@@ -42,6 +43,7 @@ public final class TestCode {
                 .flatMap(type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass))
                 .map(Class::getName)
                 .collect(Collectors.toSet());
+        this.project = new Project(test);
         this.origins = new ConcurrentHashMap<>();
         this.beans = Set.of();
         this.files = new ClassFiles(test, this);
@@ -51,6 +53,7 @@ public final class TestCode {
     private TestCode(TestCode code, Set<String> beans, boolean hasOwnSources) {
         this.test = code.test;
         this.classesOfTest = code.classesOfTest;
+        this.project = code.project;
         this.origins = code.origins;
         this.files = code.files;
         this.beans = beans;
@@ -90,6 +93,11 @@ public final class TestCode {
     /** {@return whether the test uses the main sources} Otherwise its application can be in the test sources, even in its own class. */
     public boolean hasMainSources() {
         return hasMainSources;
+    }
+
+    /** {@return sentences that name the modules whose side is not certain, among the modules that the test has used so far} */
+    public List<String> remarks() {
+        return project.remarks();
     }
 
     /**
@@ -149,7 +157,7 @@ public final class TestCode {
 
     Origin originOf(String className) {
         return origins.computeIfAbsent(
-                className, name -> load(name).map(type -> Origin.of(type, test)).orElse(Origin.LIBRARY));
+                className, name -> load(name).map(project::originOf).orElse(Origin.LIBRARY));
     }
 
     Optional<Class<?>> load(String name) {

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.worker.TemporaryFolders;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * An application context that outlives its run, with its servers. A worker has at most one such context.
- * Each run must begin with the data and the beans with which the first run has begun.
+ * Each run must begin with the data, the beans and the temporary files with which the first run has begun.
  */
 public final class KeptContext implements AutoCloseable {
 
@@ -73,6 +74,7 @@ public final class KeptContext implements AutoCloseable {
     public void testBegins(JoinedWorld world) {
         members = world.members();
         Map<String, Object> state = new TreeMap<>(application.orElseThrow().state());
+        state.putAll(TemporaryFolders.files());
         for (ClusterParts member : members) {
             member.adapter()
                     .values()

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.rest.Hold;
 import io.embeddedcluster.internal.store.SeenStores;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class Outcome implements Serializable {
 
     private final SeenStores stores;
     private final boolean hasCleanupFailed;
+    private final List<String> remarksOnCode;
 
     private Outcome(
             Ending ending,
@@ -56,7 +58,8 @@ public final class Outcome implements Serializable {
             Picture page,
             @Nullable AssertionError report,
             SeenStores stores,
-            boolean hasCleanupFailed) {
+            boolean hasCleanupFailed,
+            List<String> remarksOnCode) {
         this.ending = ending;
         this.text = text;
         this.result = result;
@@ -64,6 +67,7 @@ public final class Outcome implements Serializable {
         this.report = report;
         this.stores = stores;
         this.hasCleanupFailed = hasCleanupFailed;
+        this.remarksOnCode = remarksOnCode;
     }
 
     private static Outcome of(Ending ending, String text) {
@@ -71,7 +75,7 @@ public final class Outcome implements Serializable {
     }
 
     private static Outcome of(Ending ending, String text, @Nullable Serializable result) {
-        return new Outcome(ending, text, result, Picture.NONE, null, SeenStores.UNKNOWN, false);
+        return new Outcome(ending, text, result, Picture.NONE, null, SeenStores.UNKNOWN, false, List.of());
     }
 
     static Outcome withoutResult(String text) {
@@ -104,27 +108,38 @@ public final class Outcome implements Serializable {
     }
 
     Outcome with(Picture picture) {
-        return new Outcome(ending, text, result, picture, report, stores, hasCleanupFailed);
+        return new Outcome(ending, text, result, picture, report, stores, hasCleanupFailed, remarksOnCode);
     }
 
     /** {@return this outcome with further stores that the run has used} */
     public Outcome with(SeenStores more) {
-        return new Outcome(ending, text, result, page, report, stores.plus(more), hasCleanupFailed);
+        return new Outcome(ending, text, result, page, report, stores.plus(more), hasCleanupFailed, remarksOnCode);
     }
 
     /** {@return this outcome for a run whose test has failed after its method} */
     public Outcome withFailedCleanup() {
-        return new Outcome(ending, text, result, page, report, stores, true);
+        return new Outcome(ending, text, result, page, report, stores, true, remarksOnCode);
+    }
+
+    Outcome withRemarksOnCode(List<String> sentences) {
+        return new Outcome(ending, text, result, page, report, stores, hasCleanupFailed, sentences);
     }
 
     Outcome asShown(boolean failsTest) {
         return new Outcome(
-                failsTest ? Ending.REPORTED : Ending.WARNED, text, result, page, null, stores, hasCleanupFailed);
+                failsTest ? Ending.REPORTED : Ending.WARNED,
+                text,
+                result,
+                page,
+                null,
+                stores,
+                hasCleanupFailed,
+                remarksOnCode);
     }
 
     /** {@return this outcome with a failure that the user must see, because its worker cannot show it} */
     public Outcome withReport(AssertionError failure) {
-        return new Outcome(ending, text, result, page, failure, stores, hasCleanupFailed);
+        return new Outcome(ending, text, result, page, failure, stores, hasCleanupFailed, remarksOnCode);
     }
 
     /** {@return the kind of the end} */
@@ -190,6 +205,11 @@ public final class Outcome implements Serializable {
     /** {@return the stores that the run has used} */
     public SeenStores stores() {
         return stores;
+    }
+
+    /** {@return sentences that say which modules count as the test or as the application, if this is not certain} */
+    public List<String> remarksOnCode() {
+        return remarksOnCode;
     }
 
     /** {@return whether the cleanup of the test has failed, or may not have run} */

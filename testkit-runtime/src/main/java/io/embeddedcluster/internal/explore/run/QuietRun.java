@@ -24,6 +24,7 @@ import io.embeddedcluster.internal.rest.Hold;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.rest.TestWait;
 import io.embeddedcluster.internal.rest.TestWaits;
+import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.store.ForeignStore;
 import io.embeddedcluster.internal.store.SeenStores;
 import io.embeddedcluster.internal.store.StoreWatch;
@@ -186,7 +187,12 @@ public final class QuietRun extends Run {
                     Baseline baseline = isBaseline ? baseline(trial, counter, countsOfSetUp, log) : null;
                     check(world);
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
-                    end(Outcome.passed(baseline, page).with(databases(world)));
+                    end(Outcome.passed(baseline, page)
+                            .with(databases(world))
+                            .withRemarksOnCode(world.moments()
+                                    .testCode()
+                                    .map(TestCode::remarks)
+                                    .orElse(List.of())));
                 }
             }
         };
