@@ -1,12 +1,10 @@
 package io.embeddedcluster.internal.worker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
@@ -22,18 +20,13 @@ public final class StreamsDefault {
 
     /** Executes a run in the JVM of the test. Its stores lie in a new folder, which ends with the run. */
     public static <T> T inNewFolder(Supplier<T> run) {
-        Path parent;
-        try {
-            parent = Files.createTempDirectory("embedded-cluster-streams-");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Runnable back = moveTo(parent.resolve(TemporaryFolders.OF_STREAMS));
+        Path folder = Path.of(System.getProperty("java.io.tmpdir"), "embedded-cluster-streams-" + UUID.randomUUID());
+        Runnable back = moveTo(folder);
         try {
             return run.get();
         } finally {
             back.run();
-            TemporaryFolders.delete(parent.toFile());
+            TemporaryFolders.delete(folder.toFile());
         }
     }
 

@@ -18,7 +18,7 @@ public final class TemporaryFolders {
     static final String PARENT = TemporaryFolders.class.getName();
 
     /** The stores of Kafka Streams are large. Other files can belong to a static field, so they stay. */
-    static final String OF_STREAMS = "kafka-streams";
+    private static final String OF_STREAMS = "kafka-streams";
 
     private static final String PROPERTY = "java.io.tmpdir";
 
