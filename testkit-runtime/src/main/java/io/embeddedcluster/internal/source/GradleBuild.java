@@ -95,7 +95,7 @@ final class GradleBuild {
             try {
                 return Optional.of(Files.readString(folder.resolve(name + ending), StandardCharsets.ISO_8859_1));
             } catch (IOException missing) {
-                // The script has the other ending, or the module has none.
+                // The script has the other ending, or the folder has no script.
             }
         }
         return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The project around one test class. Its layout and its build files say where a class belongs; the name of a module says nothing. Threading: any thread. */
+/** The project around one test class. Its layout and its build files give the origin of a class; the name of a module says nothing. Threading: any thread. */
 final class Project {
 
     /** The beginning of a package name that stands for one project or company. Some domains have many projects. */

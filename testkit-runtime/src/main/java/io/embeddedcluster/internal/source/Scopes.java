@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What the module of a test needs, directly or through other modules of its build. A dependency that the testkit cannot read is in neither list.
+ * The dependencies of the module of a test, also through other modules of its build. A dependency that the testkit cannot read is in neither list.
  *
  * @param ofMain needed by the main sources
  * @param ofTests needed by the tests
