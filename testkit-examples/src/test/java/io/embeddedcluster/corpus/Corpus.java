@@ -8,9 +8,9 @@ import io.embeddedcluster.internal.explore.SummaryFile;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.support.ExplorationFiles;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +37,16 @@ final class Corpus {
         Pattern wanted = Pattern.compile(System.getProperty("corpus", ""));
         Integer turn = Integer.getInteger("corpus.turn");
         return (turn == null ? all() : inTurn(turn))
-                .stream().filter(entry -> wanted.matcher(entry.getName()).find()).toList();
+                .stream()
+                        .filter(entry -> wanted.matcher(entry.getName()).find())
+                        .toList();
     }
 
     static List<Class<?>> inTurn(int turn) {
         List<Class<?>> all = all();
-        return all.stream().filter(entry -> all.indexOf(entry) % TURNS == turn % TURNS).toList();
+        return all.stream()
+                .filter(entry -> all.indexOf(entry) % TURNS == turn % TURNS)
+                .toList();
     }
 
     static List<Class<?>> all() {

@@ -23,9 +23,7 @@ class CorpusContextsTest {
 
         Outcome wrong = Outcome.inNewContexts(entry, Variant.WRONG);
 
-        assertThat(wrong.harms())
-                .hasSameSizeAs(wrong.failures())
-                .isEqualTo(withKeptContext);
+        assertThat(wrong.harms()).hasSameSizeAs(wrong.failures()).isEqualTo(withKeptContext);
         assertThat(Outcome.inNewContexts(entry, Variant.CORRECT).failures()).isEmpty();
     }
 }

@@ -32,7 +32,8 @@ record Outcome(EngineExecutionResults results) {
 
     /** Explores only the cases whose names match a regular expression, in the plan or beyond it. */
     static Outcome ofCases(Class<?> entry, Variant variant, String names) {
-        return execute(entry, variant, Map.of(ExplorationSpec.CASES, names, ExplorationSpec.BEYOND_PLAN, "true"), false);
+        return execute(
+                entry, variant, Map.of(ExplorationSpec.CASES, names, ExplorationSpec.BEYOND_PLAN, "true"), false);
     }
 
     /** Explores a twin as a later build does, which begins with the unconfirmed failures and the untried cases of the last exploration. */

@@ -16,7 +16,8 @@ class RecordedFindsTest {
     void eachEntryHasItsLine() throws IOException {
         assertThat(RecordedFind.lines().keySet())
                 .as("\".ci/run deep corpus -Dcorpus=NAME -Dcorpus.record\" writes a line")
-                .containsExactlyInAnyOrderElementsOf(all.stream().map(Corpus::name).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        all.stream().map(Corpus::name).toList());
     }
 
     @Test

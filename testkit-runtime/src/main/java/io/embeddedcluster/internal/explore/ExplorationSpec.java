@@ -123,7 +123,8 @@ public record ExplorationSpec(
                 settings.apply(FAIL).map(Failures::parse).orElse(Failures.DEFAULT),
                 accepted,
                 settings.apply(RECORDS).map(Path::of),
-                Pattern.compile(settings.apply(CASES).orElse(".*"), Pattern.DOTALL).asMatchPredicate());
+                Pattern.compile(settings.apply(CASES).orElse(".*"), Pattern.DOTALL)
+                        .asMatchPredicate());
     }
 
     private static List<String> also(List<String> ofTest, String setting) {
