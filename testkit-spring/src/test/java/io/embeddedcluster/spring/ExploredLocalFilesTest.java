@@ -50,6 +50,7 @@ import org.springframework.util.FileSystemUtils;
 
 /** No run meets the files of an earlier run: the stores in the default {@code state.dir} of Kafka Streams, or other temporary files. */
 @Timeout(600)
+@Tag("explores")
 @Tag("comparison")
 class ExploredLocalFilesTest {
     /** Ordinary tests leave their files in the temporary folder of the machine, so each test here has its own name for them. */

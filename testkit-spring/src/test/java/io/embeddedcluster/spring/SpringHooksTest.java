@@ -1,6 +1,9 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.internal.catalog.ClientHooks;
 import io.embeddedcluster.support.HookFits;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,5 +19,10 @@ class SpringHooksTest {
         HookFits.assertAllFit(HookFits.ofClients(traffic).stream()
                 .filter(HookFits::isInSpring)
                 .toList());
+    }
+
+    @Test
+    void hookFitsKafkaStreams() {
+        HookFits.assertAllFit(List.of(ClientHooks.STREAMS_DEFAULT));
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.catalog;
 
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.worker.StreamsDefault;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,14 @@ public final class ClientHooks {
 
     /** A blocking socket shows the callers of all other clients. */
     public static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
+
+    /** Each run needs this hook, with or without the agent. */
+    public static final Hook STREAMS_DEFAULT = new Hook(
+            StreamsDefault.TYPE,
+            StreamsDefault.FIELD,
+            "cannot give each run empty local stores",
+            type -> Stream.of(type.getDeclaredFields())
+                    .anyMatch(field -> field.getName().equals(StreamsDefault.FIELD)));
 
     private static final String CALLER = "must guess whether the test or the application makes these calls";
     private static final String RECEIPT =

@@ -15,6 +15,7 @@ record HookedLibrary(String name, String prefix, String marker, List<String> opt
     private static final List<HookedLibrary> ALL = List.of(
             library("the JDK", "sun.nio.ch.", "Net"),
             library("kafka-clients", "org.apache.kafka.clients.", "producer.Producer", "consumer.KafkaShareConsumer"),
+            library("kafka-streams", "org.apache.kafka.streams.", "KafkaStreams"),
             library("Lettuce", "io.lettuce.core.", "RedisClient"),
             library("Redisson", "org.redisson.", "Redisson"),
             library("Jedis", "redis.clients.jedis.", "HostAndPort", "UnifiedJedis"),

@@ -15,9 +15,11 @@ final class MisfitHooks {
 
     /** {@return sentences for the summary} */
     static List<String> remarks(List<ClientCalls> clients, boolean skipsTime) {
-        List<Hook> needed = Stream.concat(
+        List<Hook> needed = Stream.of(
                         clients.stream().flatMap(each -> ClientHooks.of(each).stream()),
+                        Stream.of(ClientHooks.STREAMS_DEFAULT),
                         WaitHooks.ALL.stream().filter(any -> skipsTime))
+                .flatMap(some -> some)
                 .toList();
         return Hook.misfits(
                 needed,

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.source;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
+import io.embeddedcluster.internal.catalog.ClientHooks;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.worker.SkippedTime;
@@ -27,7 +28,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 public final class CallWatch implements AutoCloseable {
 
-    private static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
     private static final Pattern LOCAL_PORT = Pattern.compile("localport=(\\d+)");
 
     private static final ClassValue<Map<String, Optional<Method>>> GETTERS = new ClassValue<>() {
@@ -48,7 +48,7 @@ public final class CallWatch implements AutoCloseable {
     public CallWatch(TestCode code) {
         this.code = code;
         removalOfSockets = SkippedTime.watchCalls(
-                Set.of(SOCKET_WRITE),
+                Set.of(ClientHooks.SOCKET_WRITE),
                 (method, objects) -> LOCAL_PORT
                         .matcher(objects.get(0).toString())
                         .results()

@@ -14,6 +14,12 @@ import java.util.function.Supplier;
  * <p>Threading: one thread at a time, while no other test runs.
  */
 public final class StreamsDefault {
+    /** The class that has the defaults. */
+    public static final String TYPE = "org.apache.kafka.streams.StreamsConfig";
+
+    /** Its private field with the defaults. */
+    public static final String FIELD = "CONFIG";
+
     private static final String STATE_DIR = "state.dir";
 
     private StreamsDefault() {}
@@ -34,11 +40,8 @@ public final class StreamsDefault {
     static Runnable moveTo(Path folder) {
         try {
             // The public method configDef returns only a copy.
-            Field field = Class.forName(
-                            "org.apache.kafka.streams.StreamsConfig",
-                            true,
-                            Thread.currentThread().getContextClassLoader())
-                    .getDeclaredField("CONFIG");
+            Field field = Class.forName(TYPE, true, Thread.currentThread().getContextClassLoader())
+                    .getDeclaredField(FIELD);
             field.setAccessible(true);
             Map<String, Object> keys = keysOf(field.get(null));
             Object former = Objects.requireNonNull(keys.get(STATE_DIR));
