@@ -19,15 +19,12 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * The entries that the tests of the corpus run. {@code -Dcorpus=Commit} selects the entries whose full names match this pattern. {@code
- * -Dcorpus.turn=7} selects the few entries that have this turn. {@code -Dcorpus.tries=20} sets how often a twin and the printed code run.
+ * -Dcorpus.tries=20} sets how often a twin and the printed code run.
  */
 final class Corpus {
 
     static final String ENTRIES = "io.embeddedcluster.corpus.Corpus#entries";
     static final int TRIES = Integer.getInteger("corpus.tries", 1);
-
-    /** After so many turns, each entry has had the whole search. */
-    static final int TURNS = 32;
 
     private static final Pattern HARM = Pattern.compile("^ *([A-Z]+) {2}\\S", Pattern.MULTILINE);
 
@@ -35,17 +32,8 @@ final class Corpus {
 
     static List<Class<?>> entries() {
         Pattern wanted = Pattern.compile(System.getProperty("corpus", ""));
-        Integer turn = Integer.getInteger("corpus.turn");
-        return (turn == null ? all() : inTurn(turn))
-                .stream()
-                        .filter(entry -> wanted.matcher(entry.getName()).find())
-                        .toList();
-    }
-
-    static List<Class<?>> inTurn(int turn) {
-        List<Class<?>> all = all();
-        return all.stream()
-                .filter(entry -> all.indexOf(entry) % TURNS == turn % TURNS)
+        return all().stream()
+                .filter(entry -> wanted.matcher(entry.getName()).find())
                 .toList();
     }
 
