@@ -21,9 +21,12 @@ class CorpusContextsTest {
         List<String> withKeptContext =
                 Corpus.harms(Ledger.text(entry, Measure.FIND).orElseThrow());
 
-        Outcome wrong = Outcome.inNewContexts(entry, Variant.WRONG);
+        List<Throwable> finds = Outcome.inNewContexts(entry, Variant.WRONG).failures();
 
-        assertThat(wrong.harms()).hasSameSizeAs(wrong.failures()).isEqualTo(withKeptContext);
+        assertThat(finds)
+                .flatMap(find -> Corpus.harms(String.valueOf(find.getMessage())))
+                .hasSameSizeAs(finds)
+                .isEqualTo(withKeptContext);
         assertThat(Outcome.inNewContexts(entry, Variant.CORRECT).failures()).isEmpty();
     }
 }

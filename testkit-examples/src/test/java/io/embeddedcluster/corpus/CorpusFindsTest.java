@@ -24,8 +24,7 @@ class CorpusFindsTest {
     @ParameterizedTest
     @MethodSource(Corpus.ENTRIES)
     void wrongApplicationIsFound(Class<?> entry) throws IOException {
-        Outcome search = Outcome.of(entry, Variant.WRONG, Map.of());
-        List<String> finds = search.failures().stream()
+        List<String> finds = Outcome.of(entry, Variant.WRONG, Map.of()).failures().stream()
                 .map(failure -> String.valueOf(failure.getMessage()))
                 .toList();
 
@@ -36,7 +35,7 @@ class CorpusFindsTest {
                 .orElse("no");
         Ledger.add(entry, Measure.FIND, seconds, finds);
         if (System.getProperty("corpus.record") != null) {
-            RecordedFind.record(entry, search);
+            RecordedFind.record(entry);
         }
         if (Boolean.getBoolean("corpus.allowsMisses")) {
             assumeThat(finds)

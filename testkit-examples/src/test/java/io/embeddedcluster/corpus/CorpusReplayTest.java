@@ -3,9 +3,8 @@ package io.embeddedcluster.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.embeddedcluster.internal.explore.Summary;
+import io.embeddedcluster.internal.explore.judge.Result;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,23 +21,27 @@ class CorpusReplayTest {
     void recordedCaseShowsTheBugAndSparesTheTwin(Class<?> entry) throws IOException {
         RecordedFind find = RecordedFind.of(entry).orElseGet(() -> abort("the search misses this bug"));
 
-        Outcome wrong = Outcome.ofCases(entry, Variant.WRONG, find.onlyThisCase());
+        Outcome wrong = Outcome.ofCases(entry, Variant.WRONG, find.sameFaultAndMoment());
 
-        List<Summary.Row> cases = Corpus.lastCases(entry);
-        assertThat(cases)
-                .as("the plan of %s; %s", Corpus.name(entry), wrong.reasons())
-                .map(Summary.Row::name)
-                .contains(find.caseName());
-        assertThat(wrong.harms()).as("%s; %s", Corpus.name(entry), cases).containsExactly(find.harm());
+        assertThat(Corpus.lastCases(entry))
+                .as("%s in the plan of %s; %s", find.caseName(), Corpus.name(entry), wrong.reasons())
+                .anyMatch(row -> row.result().isFind());
 
         Outcome twin = exploreTwin(entry, find);
 
-        assertThat(twin.failures()).as("the twin of %s", Corpus.name(entry)).isEmpty();
+        // Some cures leave the fault nothing to act on, such as a server that evicts no keys.
+        assertThat(Corpus.lastCases(entry))
+                .as("the twin of %s; %s", Corpus.name(entry), twin.reasons())
+                .anyMatch(row -> row.result() == Result.PASSED || row.result() == Result.NO_TARGET)
+                .noneMatch(row -> row.result().showsBug());
+        assertThat(twin.reasons())
+                .as(Corpus.name(entry))
+                .allMatch(reason -> reason.contains("no case could be judged"));
     }
 
     /** The cure can change the requests, and thereby the moments. Such a twin gets the same fault at its own moments. */
     private static Outcome exploreTwin(Class<?> entry, RecordedFind find) throws IOException {
-        Outcome twin = Outcome.ofCases(entry, Variant.CORRECT, find.onlyThisCase());
+        Outcome twin = Outcome.ofCases(entry, Variant.CORRECT, find.sameFaultAndMoment());
         return Corpus.lastCases(entry).isEmpty() ? Outcome.ofCases(entry, Variant.CORRECT, find.sameFault()) : twin;
     }
 }

@@ -68,13 +68,6 @@ record Outcome(EngineExecutionResults results) {
                 .toList();
     }
 
-    /** {@return the first word of each find, such as {@code LOST}} */
-    List<String> harms() {
-        return failures().stream()
-                .flatMap(find -> Corpus.harms(String.valueOf(find.getMessage())).stream())
-                .toList();
-    }
-
     /** {@return whether the faults of a {@link PlainRun} have come, and the test has failed} */
     boolean hasFailedUnderItsFaults() {
         return !failures().isEmpty()
