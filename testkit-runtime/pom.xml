@@ -110,7 +110,7 @@
       </resource>
       <resource>
         <directory>${maven.multiModuleProjectDirectory}/testkit-agent/target/bundle</directory>
-        <targetPath>io/embeddedcluster/internal/worker</targetPath>
+        <targetPath>io/embeddedcluster/internal/explore/run/worker</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -3,7 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ class MessageCountsTest {
     void countsNeitherAbortedRecordsNorMarkersNorInternalTopics() {
         try (Cluster cluster =
                 Cluster.builder().topic(TopicSpec.of("orders", 1, 1)).start()) {
-            SystemAdapter adapter = ClusterParts.of(cluster).adapter();
+            ServerData data = ClusterParts.of(cluster).data();
             Properties properties = cluster.clientProperties();
             properties.put("transactional.id", "shop");
             properties.put("group.id", "shipping");
@@ -43,14 +43,14 @@ class MessageCountsTest {
                 cluster.await()
                         .until(
                                 "the topic has two records",
-                                () -> adapter.messageCounts().equals(Map.of("topic orders", new MessageCounts(2, 0))));
+                                () -> data.messageCounts().equals(Map.of("topic orders", new MessageCounts(2, 0))));
 
                 shipper.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(3)));
             }
 
-            assertThat(adapter.messageCounts()).isEqualTo(Map.of("topic orders", new MessageCounts(2, 1)));
+            assertThat(data.messageCounts()).isEqualTo(Map.of("topic orders", new MessageCounts(2, 1)));
             cluster.brokers().forEach(Broker::kill);
-            assertThat(adapter.messageCounts()).isEmpty();
+            assertThat(data.messageCounts()).isEmpty();
         }
     }
 
@@ -58,21 +58,21 @@ class MessageCountsTest {
     void groupThatHasLostItsLastMemberIsNamed() {
         try (Cluster cluster =
                 Cluster.builder().topic(TopicSpec.of("orders", 1, 1)).start()) {
-            SystemAdapter adapter = ClusterParts.of(cluster).adapter();
+            ServerData data = ClusterParts.of(cluster).data();
             Properties properties = cluster.clientProperties();
             properties.put("group.id", "shipping");
             try (var shipper = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
                 shipper.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
-                assertThat(adapter.factsForCauses()).isEmpty();
+                assertThat(data.factsForCauses()).isEmpty();
                 shipper.subscribe(List.of("orders"));
                 cluster.await().until("the shipper has joined", () -> {
                     shipper.poll(Duration.ofMillis(10));
                     return !shipper.assignment().isEmpty();
                 });
-                assertThat(adapter.factsForCauses()).isEmpty();
+                assertThat(data.factsForCauses()).isEmpty();
             }
 
-            assertThat(adapter.factsForCauses()).containsExactly("group shipping has no member any more");
+            assertThat(data.factsForCauses()).containsExactly("group shipping has no member any more");
         }
     }
 }

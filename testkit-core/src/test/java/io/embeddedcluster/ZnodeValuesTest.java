@@ -28,7 +28,7 @@ class ZnodeValuesTest {
                 create(session, "/leader", "me", CreateMode.EPHEMERAL);
                 create(session, "/lease", "me", CreateMode.PERSISTENT_WITH_TTL);
 
-                assertThat(ClusterParts.of(cluster).adapter().values())
+                assertThat(ClusterParts.of(cluster).data().values())
                         .contains(Map.of(
                                 "znode /config/shop", List.of("open"),
                                 "znode /jobs/job-#", List.of("coat", "hat"),
@@ -36,7 +36,7 @@ class ZnodeValuesTest {
                                 "znode /user-1234567890", List.of("")));
             }
             cluster.quorum().forEach(Node::kill);
-            assertThat(ClusterParts.of(cluster).adapter().values()).isEmpty();
+            assertThat(ClusterParts.of(cluster).data().values()).isEmpty();
         }
     }
 

@@ -73,7 +73,7 @@ class PostgresContainerTest {
                     .hasMessageContaining("I/O error");
             assertThat(link.rows("select item from shipments").values()).containsExactly("sample", "coat");
             assertThat(ClusterParts.of(ContainerDatabase.all().get(0).member().cluster())
-                            .adapter()
+                            .data()
                             .values())
                     .contains(Map.of("table shipments", List.of("coat", "sample")));
             assertThat(sql.queryForObject("show work_mem", String.class)).isEqualTo("7MB");

@@ -8,7 +8,7 @@ import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.dropin.internal.junit.DropInListener;
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.internal.server.PostgresServer;
@@ -88,7 +88,7 @@ class RealDockerTest {
                             .start();
                     String url = "jdbc:postgresql://127.0.0.1:" + container.getMappedPort(5432) + "/postgres";
                     JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(url, "postgres", ""));
-                    int unusedCount = RunData.undoAfter(() -> sql.update("create table orders (item text)"));
+                    int unusedCount = Bridge.data().undoAfter(() -> sql.update("create table orders (item text)"));
                     System.out.println("volumes=" + volumes.size() + " linked="
                             + Sql.linkOf(DropIn.world()).jdbcUrl().equals(url) + " table="
                             + sql.queryForObject("select to_regclass('orders')", String.class));

@@ -3,9 +3,9 @@ package io.embeddedcluster.corpus;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.embeddedcluster.corpus.Ledger.Measure;
-import io.embeddedcluster.internal.explore.Summary;
-import io.embeddedcluster.internal.explore.SummaryFile;
-import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.Unjudged;
+import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.explore.summary.SummaryFile;
 import io.embeddedcluster.support.ExplorationFiles;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
@@ -58,7 +58,7 @@ final class Corpus {
         for (Path file : ExplorationFiles.of(entry)) {
             rows.addAll(SummaryFile.read(file).rows());
         }
-        return rows.stream().filter(row -> row.result() != Result.SPARED).toList();
+        return rows.stream().filter(row -> row.result() != Unjudged.SPARED).toList();
     }
 
     /** {@return the parameters of a {@link PlainRun} with the code of the last find} Without a find, it aborts the test. */

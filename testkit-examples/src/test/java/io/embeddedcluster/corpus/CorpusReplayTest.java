@@ -3,7 +3,7 @@ package io.embeddedcluster.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.Judgment;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,7 +32,7 @@ class CorpusReplayTest {
         // Some cures leave the fault nothing to act on, such as a server that evicts no keys.
         assertThat(Corpus.lastCases(entry))
                 .as("the twin of %s; %s", Corpus.name(entry), twin.reasons())
-                .anyMatch(row -> row.result() == Result.PASSED || row.result() == Result.NO_TARGET)
+                .anyMatch(row -> row.result() == Judgment.PASSED || row.result() == Judgment.NO_TARGET)
                 .noneMatch(row -> row.result().showsBug());
         assertThat(twin.reasons())
                 .as(Corpus.name(entry))

@@ -2,7 +2,7 @@ package io.embeddedcluster.corpus;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.support.ExplorationFiles;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ record Outcome(EngineExecutionResults results) {
                     .configurationParameter(ExplorationSpec.FIRST_FIND, "true")
                     .configurationParameters(parameters)
                     .selectors(selectClass(goesOn ? entry : ExplorationFiles.forget(entry)));
-            if (parameters.isEmpty()) {
+            if (parameters.isEmpty() || parameters.containsKey(ExplorationSpec.CASES)) {
                 junit.configurationParameter(
                         ExplorationSpec.RECORDS, Ledger.records(entry, variant).toString());
             }

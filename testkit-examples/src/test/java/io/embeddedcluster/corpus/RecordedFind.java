@@ -2,8 +2,8 @@ package io.embeddedcluster.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.Summary;
 import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.summary.Summary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.config.SettingNames;
-import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.junit.SystemExtension;
 import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
@@ -64,7 +64,7 @@ class SettingNamesTest {
 
     @Test
     void systemsReadThePublishedSettingsAndTheRuntimeKnowsAllOfThem() {
-        Set<String> read = new TreeSet<>(Set.of(SetUp.FAULT_OF_CONTEXT));
+        Set<String> read = new TreeSet<>(Set.of(HostedApplication.FAULT_AT_START));
         Stream.of(
                         EmbeddedCluster.class,
                         EmbeddedRedis.class,

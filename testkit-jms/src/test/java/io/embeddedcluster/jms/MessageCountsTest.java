@@ -3,7 +3,7 @@ package io.embeddedcluster.jms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
@@ -19,7 +19,7 @@ class MessageCountsTest extends CheckTestBase {
     void countsQueuesAndTopicsButNoTemporaryQueueAndNamesALostSubscription(Setup setup) throws JMSException {
         start(setup);
         jms.history().start();
-        SystemAdapter adapter = ClusterParts.of(jms).adapter();
+        ServerData data = ClusterParts.of(jms).data();
         Session shop = session("shop");
         shop.createDurableSubscriber(shop.createTopic("news"), "first");
         shop.createDurableSubscriber(shop.createTopic("news"), "second");
@@ -33,8 +33,8 @@ class MessageCountsTest extends CheckTestBase {
                 .until(
                         "one order waits",
                         () -> new MessageCounts(2, 1)
-                                .equals(adapter.messageCounts().get("queue orders")));
-        assertThat(adapter.messageCounts())
+                                .equals(data.messageCounts().get("queue orders")));
+        assertThat(data.messageCounts())
                 .containsEntry("topic news", new MessageCounts(1, 1))
                 .allSatisfy((name, counts) ->
                         assertThat(name).isIn("queue orders", "topic news", "queue DLQ", "queue ExpiryQueue"));
@@ -42,12 +42,9 @@ class MessageCountsTest extends CheckTestBase {
         MessageConsumer first = shop.createConsumer(shop.createTopic("gossip"));
         shop.createProducer(shop.createTopic("gossip")).send(shop.createTextMessage("a rumour"));
         first.close();
-        assertThat(adapter.factsForCauses()).isEmpty();
+        assertThat(data.factsForCauses()).isEmpty();
         shop.createConsumer(shop.createTopic("gossip"));
         shop.createConsumer(shop.createTopic("news"));
-        assertThat(adapter.factsForCauses())
-                .singleElement()
-                .asString()
-                .startsWith("a client subscribed to gossip anew");
+        assertThat(data.factsForCauses()).singleElement().asString().startsWith("a client subscribed to gossip anew");
     }
 }

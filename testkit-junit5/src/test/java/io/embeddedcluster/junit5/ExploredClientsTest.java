@@ -14,11 +14,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** How an exploration without instances guesses which Kafka clients belong to the test. */
 @Timeout(300)
 @Tag("explores")
 @Tag("slow")
+@Isolated("without workers, the agent shows the calls of all tests of this JVM")
 class ExploredClientsTest {
 
     /** Without workers, the second is over after one case. */

@@ -13,10 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Timeout(120)
 @Tag("explores")
 @Tag("slow")
+@Isolated("without workers, the agent shows the calls of all tests of this JVM")
 class ExploredNamesTest {
     @Test
     void namesKeepTheNumbersThatTellThemApart() {

@@ -20,11 +20,13 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** An exploration knows to which side a connection belongs. */
 @Timeout(300)
 @Tag("explores")
 @Tag("comparison")
+@Isolated("without workers, the agent shows the calls of all tests of this JVM")
 class ExploredSendersTest {
 
     private static String summary(Class<?> testCase) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import java.util.Map;
@@ -17,7 +17,7 @@ class MessageCountsTest {
     @Test
     @EmbeddedRabbit
     void countsDeadLettersButNoTemporaryQueue(RabbitCluster rabbit, Channel channel) throws Exception {
-        SystemAdapter adapter = ClusterParts.of(rabbit).adapter();
+        ServerData data = ClusterParts.of(rabbit).data();
         channel.queueDeclare("dead", true, false, false, Map.of());
         channel.queueDeclare(
                 "orders",
@@ -35,8 +35,6 @@ class MessageCountsTest {
         Map<String, MessageCounts> expected =
                 Map.of("queue orders", new MessageCounts(3, 2), "queue dead", new MessageCounts(1, 1));
         rabbit.await()
-                .until(
-                        "the counts are " + expected,
-                        () -> adapter.messageCounts().equals(expected));
+                .until("the counts are " + expected, () -> data.messageCounts().equals(expected));
     }
 }

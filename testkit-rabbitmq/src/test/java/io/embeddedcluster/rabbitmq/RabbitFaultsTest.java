@@ -293,7 +293,7 @@ class RabbitFaultsTest {
 
         assertThatThrownBy(() -> shipped.check().atLeastOnce("parcels"))
                 .hasMessageContaining("because a consumer has rejected it; an equal message also came into local");
-        assertThat(ClusterParts.of(rabbit).adapter().factsForCauses())
+        assertThat(ClusterParts.of(rabbit).data().factsForCauses())
                 .containsExactly(
                         "consumers have rejected messages of queue parcels with requeue=false once",
                         "queue parcels has delivered message \"a hat\", and has no acknowledgement of it");

@@ -66,12 +66,12 @@ class RabbitMomentFaultsTest {
         channel.basicPublish("", "orders", null, "a coat".getBytes(UTF_8));
         assertThat(confirmed(channel, "jobs", "a hat")).isFalse();
 
-        assertThat(ClusterParts.of(rabbit).adapter().factsForCauses())
+        assertThat(ClusterParts.of(rabbit).data().factsForCauses())
                 .singleElement()
                 .asString()
                 .contains("refused message \"a coat\" on a channel without confirms");
         assertThat(confirmed(channel, "orders", "a coat")).isTrue();
-        assertThat(ClusterParts.of(rabbit).adapter().factsForCauses())
+        assertThat(ClusterParts.of(rabbit).data().factsForCauses())
                 .singleElement()
                 .asString()
                 .contains("refused message \"a hat\" with a nack");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,9 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(300)
 @Tag("explores")
 @Tag("slow")
+@Isolated("without workers, the agent shows the calls of all tests of this JVM")
 class SendsOfMainSourcesTest {
     private static final String MAIN = """
-            interface ShopChannel extends Channel {}
             class Shop {
                 static void listen(Channel channel, DeliverCallback to) throws Exception { channel.basicConsume("orders", true, to, tag -> {}); }
                 static void publish(Channel channel) throws Exception { channel.basicPublish("", "orders", null, null); }
@@ -95,13 +96,6 @@ class SendsOfMainSourcesTest {
                     org.junit.jupiter.api.Assertions.assertTrue(seen.tryAcquire(15, java.util.concurrent.TimeUnit.SECONDS));
                 }
             }
-            class CallsClient { void test(Channel channel) throws Exception { channel.basicPublish("", "", null, null); } }
-            class CallsSubtype { void test(ShopChannel channel) throws Exception { channel.basicPublish("", "", null, null); } }
-            class Inherits extends CallsClient {}
-            class HasHelper { CallsClient helper; }
-            class CallsSupport { void test() throws Exception { Orders.place(null); } }
-            class CallsOtherLibrary { void test(io.netty.channel.Channel channel) { channel.flush(); } }
-            class StartsProcess { ProcessBuilder sender = new ProcessBuilder(); }
             @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders"))
             class Listens {
                 java.util.concurrent.CompletableFuture<Delivery> seen = new java.util.concurrent.CompletableFuture<>();
@@ -215,21 +209,5 @@ class SendsOfMainSourcesTest {
                         "\nPUBLISH of queue orders",
                         "no fault or moment for these names of embeddedcluster.explore.except: MESSAGE")
                 .doesNotContain("left out");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "CallsService, false",
-        "CallsClient, true",
-        "CallsSubtype, true",
-        "Inherits, true",
-        "HasHelper, true",
-        "CallsSupport, true",
-        "CallsOtherLibrary, true",
-        "StartsProcess, true"
-    })
-    void testMaySendUnlessAllItsCallsAreKnown(String test, boolean maySend) throws Exception {
-        assertThat(TestCode.of(project.loadClass("shop." + test)).maySend(List.of("com.rabbitmq.client.")))
-                .isEqualTo(maySend);
     }
 }

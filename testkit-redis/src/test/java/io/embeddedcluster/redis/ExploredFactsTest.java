@@ -3,9 +3,10 @@ package io.embeddedcluster.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ServerData;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
+import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
 import io.embeddedcluster.world.Instance;
@@ -34,28 +35,27 @@ class ExploredFactsTest {
 
     @Test
     void causeKnowsASubscriptionThatCameAgainAfterAMessage() {
-        SystemAdapter adapter = ClusterParts.of(redis).adapter();
+        ServerData data = ClusterParts.of(redis).data();
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
         ask(client -> client.publish("orders", "a coat"));
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "news"));
-        assertThat(adapter.factsForCauses()).isEmpty();
+        assertThat(data.factsForCauses()).isEmpty();
 
         ask(client -> client.sendCommand(Protocol.Command.SUBSCRIBE, "orders"));
 
-        assertThat(adapter.factsForCauses())
+        assertThat(data.factsForCauses())
                 .containsExactly(
                         "a client subscribed to [\"orders\"] anew, and Redis keeps no earlier message of a channel for it");
     }
 
     @Test
     void pollOfATestIsNoSurplusOfWrites() {
-        SystemAdapter adapter = ClusterParts.of(redis).adapter();
+        SystemTraffic traffic = ClusterParts.of(redis).traffic();
 
-        assertThat(Stream.of("GET", "HKEYS", "SSCAN", "ZREVRANGE", "XINFO").map(adapter.traffic()::role))
+        assertThat(Stream.of("GET", "HKEYS", "SSCAN", "ZREVRANGE", "XINFO").map(traffic::role))
                 .containsOnly(RequestRole.READS);
-        assertThat(Stream.of("GETDEL", "SORT", "EVAL").map(adapter.traffic()::role))
-                .containsOnly(RequestRole.WRITES);
+        assertThat(Stream.of("GETDEL", "SORT", "EVAL").map(traffic::role)).containsOnly(RequestRole.WRITES);
     }
 
     @Test
@@ -82,12 +82,12 @@ class ExploredFactsTest {
             long faultNanos = System.nanoTime();
             leader.pause();
             leader.resume();
-            assertThat(log.hasStartedSince("leader-1", faultNanos)).isFalse();
+            assertThat(log.record().startNanos().get("leader-1")).isLessThan(faultNanos);
 
             leader.kill();
             leader.start();
 
-            assertThat(log.hasStartedSince("leader-1", faultNanos)).isTrue();
+            assertThat(log.record().startNanos().get("leader-1")).isGreaterThan(faultNanos);
         }
     }
 }

@@ -18,7 +18,7 @@ import redis.clients.jedis.StreamEntryID;
 class KeyValuesTest {
 
     private static Optional<Map<String, List<String>>> values(RedisCluster redis) {
-        return ClusterParts.of(redis).adapter().values();
+        return ClusterParts.of(redis).data().values();
     }
 
     @Test

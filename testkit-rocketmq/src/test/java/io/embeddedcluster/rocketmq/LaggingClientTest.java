@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ClientRecovery;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rocketmq.junit.EmbeddedRocketMq;
 import java.time.Duration;
@@ -21,14 +21,14 @@ class LaggingClientTest {
     @Test
     @EmbeddedRocketMq(replicasPerGroup = 2, topics = "orders")
     void producerLagsUntilItHasAskedForTheRouteAgain(RocketMqCluster rocket) throws Exception {
-        SystemAdapter adapter = ClusterParts.of(rocket).adapter();
+        ClientRecovery recovery = ClusterParts.of(rocket).recovery();
         DefaultMQProducer shop = new DefaultMQProducer("shop");
         shop.setNamesrvAddr(rocket.nameServerAddress());
         shop.setPollNameServerInterval(100);
         shop.start();
         try {
             shop.send(new Message("orders", new byte[1]), 30_000);
-            assertThat(adapter.hasLaggingClient()).isFalse();
+            assertThat(recovery.hasLaggingClient()).isFalse();
 
             Fault latePoll = rocket.faults()
                     .on(rocket.nameServers().get(0))
@@ -38,10 +38,10 @@ class LaggingClientTest {
             rocket.slavesOf("broker-a").forEach(ClusterNode::start);
             rocket.await().isRecovered();
             rocket.await().until("the producer has asked in vain", () -> latePoll.timesFired() > 0);
-            assertThat(adapter.hasLaggingClient()).isTrue();
+            assertThat(recovery.hasLaggingClient()).isTrue();
 
             latePoll.close();
-            rocket.await().until("the producer has caught up", () -> !adapter.hasLaggingClient());
+            rocket.await().until("the producer has caught up", () -> !recovery.hasLaggingClient());
         } finally {
             shop.shutdown();
         }
@@ -51,21 +51,21 @@ class LaggingClientTest {
     @Test
     @EmbeddedRocketMq(topics = "orders:1")
     void consumerLagsUntilItPullsAgain(RocketMqCluster rocket, DefaultLitePullConsumer shipper) throws Exception {
-        SystemAdapter adapter = ClusterParts.of(rocket).adapter();
+        ClientRecovery recovery = ClusterParts.of(rocket).recovery();
         shipper.subscribe("orders", "*");
         shipper.start();
         rocket.await()
                 .until(
                         "the consumer pulls",
-                        () -> rocket.consumerCount(shipper.getConsumerGroup()) > 0 && !adapter.hasLaggingClient());
+                        () -> rocket.consumerCount(shipper.getConsumerGroup()) > 0 && !recovery.hasLaggingClient());
         assertThat(rocket.consumerCount(shipper.getConsumerGroup())).isOne();
 
         Fault outage = rocket.faults().outage();
-        rocket.await().until("the consumer lags", adapter::hasLaggingClient);
+        rocket.await().until("the consumer lags", recovery::hasLaggingClient);
         outage.close();
 
         rocket.await()
                 .atMost(Duration.ofMinutes(1))
-                .until("the consumer has caught up", () -> !adapter.hasLaggingClient());
+                .until("the consumer has caught up", () -> !recovery.hasLaggingClient());
     }
 }

@@ -1,8 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.application.HostedApplication;
-import io.embeddedcluster.internal.explore.kept.KeptContext;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
+import io.embeddedcluster.internal.bridge.Bridge;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
@@ -11,7 +10,7 @@ final class ApplicationOfTest implements TestExecutionListener {
 
     @Override
     public void prepareTestInstance(TestContext test) {
-        KeptContext.current().ifPresent(kept -> kept.hasStarted(new SpringApplication(test)));
+        Bridge.keptContext().ifPresent(kept -> kept.hasStarted(new SpringApplication(test)));
     }
 
     @Override
@@ -23,7 +22,7 @@ final class ApplicationOfTest implements TestExecutionListener {
     @Override
     public void afterTestClass(TestContext test) {
         HostedApplication.leave();
-        if (UndeclaredRun.current().isPresent() && KeptContext.started().isEmpty()) {
+        if (Bridge.undeclaredRun().isPresent() && !Bridge.keepsApplication()) {
             new SpringApplication(test).close();
         }
     }

@@ -1,12 +1,12 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.bridge.CollectingRun;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.OwnPorts;
 import io.embeddedcluster.internal.journal.Log;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
@@ -44,7 +44,7 @@ final class DataSourceLinks implements BeanPostProcessor {
     /** Any bean can start a container, and any later bean can fill its database. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String beanName) {
-        RunData.saveNewStores();
+        Bridge.data().saveNewStores();
         if (usesContainer) {
             world().ifPresent(DataSourceLinks::joinContainers);
         }
@@ -144,7 +144,7 @@ final class DataSourceLinks implements BeanPostProcessor {
         LongFunction<EngineHandle> start = seed -> new SqlEngine(name, database, true, seed).newHandle();
         EngineHandle link = world().map(world -> world.addLink(name, start)).orElseGet(() -> {
             EngineHandle alone =
-                    start.apply(UndeclaredRun.current().map(UndeclaredRun::seed).orElse(0L));
+                    start.apply(Bridge.undeclaredRun().map(CollectingRun::seed).orElse(0L));
             RunningClusters.add(new RunningClusters.Member(alone, true));
             closeWithContext(name, alone);
             return alone;

@@ -20,6 +20,6 @@ final class Placeholders extends PropertySource<Supplier<RunningCluster>> {
             return null;
         }
         RunningCluster cluster = getSource().get();
-        return ClusterParts.of(cluster).adapter().directProperties(cluster).get(name.substring(PREFIX.length()));
+        return ClusterParts.of(cluster).addresses().directProperties(cluster).get(name.substring(PREFIX.length()));
     }
 }

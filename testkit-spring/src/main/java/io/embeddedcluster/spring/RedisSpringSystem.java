@@ -61,7 +61,7 @@ enum RedisSpringSystem implements SpringSystem<RedisCluster> {
     }
 
     private static Map<String, String> direct(RedisCluster redis) {
-        return ClusterParts.of(redis).adapter().directProperties(redis);
+        return ClusterParts.of(redis).addresses().directProperties(redis);
     }
 
     private static String url(RedisCluster redis) {

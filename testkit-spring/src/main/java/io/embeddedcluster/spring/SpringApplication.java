@@ -1,14 +1,12 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.application.HostedApplication;
-import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.source.TestCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -60,11 +58,6 @@ final class SpringApplication extends HostedApplication {
             ListenerKill.resetProducers(test.getApplicationContext());
         }
         return () -> running.forEach(Lifecycle::start);
-    }
-
-    @Override
-    public void showSends(BiFunction<ClientCalls.Kind, List<String>, Runnable> watch) {
-        new TemplateSenders(test.getApplicationContext(), watch).install();
     }
 
     @Override

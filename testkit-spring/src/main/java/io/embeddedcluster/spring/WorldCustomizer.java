@@ -2,8 +2,8 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
-import io.embeddedcluster.internal.explore.run.SetUp;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -64,14 +64,14 @@ final class WorldCustomizer implements ContextCustomizer {
                         .<RunningCluster>map(system -> system.stored(context).cluster())
                         .toList(),
                 List.of());
-        Optional.ofNullable(context.getEnvironment().getProperty(SetUp.FAULT_OF_CONTEXT))
+        Optional.ofNullable(context.getEnvironment().getProperty(HostedApplication.FAULT_AT_START))
                 .map(ArmedFault.Aim::parse)
                 .ifPresent(aim -> {
                     HostedApplication.leave();
                     Fault unusedFault =
                             world.faults().at(aim.moment()).onCall(aim.call()).inject(aim.fault());
                 });
-        SetUp.offer(SetUp.Place.CONTEXT, () -> world);
+        Bridge.contextStarts(world);
         world.moments().announceStart(Optional.empty());
         return world;
     }

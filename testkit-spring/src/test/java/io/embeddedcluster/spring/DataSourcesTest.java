@@ -99,7 +99,7 @@ class DataSourcesTest {
                 .containsExactly("coat", "hat");
         assertThat(JoinedWorld.of(world).links())
                 .filteredOn(each -> each.nodes().get(0).name().equals(link))
-                .map(each -> ClusterParts.of(each).adapter().values().orElseThrow())
+                .map(each -> ClusterParts.of(each).data().values().orElseThrow())
                 .containsExactly(Map.of("table orders", List.of("coat", "hat")));
     }
 

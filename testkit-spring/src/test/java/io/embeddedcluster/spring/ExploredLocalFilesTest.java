@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.support.ExplorationFiles;

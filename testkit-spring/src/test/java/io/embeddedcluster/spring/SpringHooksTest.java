@@ -1,6 +1,6 @@
 package io.embeddedcluster.spring;
 
-import io.embeddedcluster.internal.catalog.ClientHooks;
+import io.embeddedcluster.internal.explore.run.hook.ClientHooks;
 import io.embeddedcluster.support.HookFits;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.embeddedcluster.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.plan.Work;
-import io.embeddedcluster.internal.moment.StepLog;
+import io.embeddedcluster.internal.explore.record.StepLog;
+import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.world.World;

@@ -3,7 +3,7 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.setup.Databases;
@@ -156,8 +156,10 @@ class InMemoryTest {
             database.closing().run();
             return database.isFresh();
         };
-        assertThat(List.of(RunData.undoAfter(isNew), RunData.undoAfter(isNew))).containsOnly(true);
+        assertThat(List.of(Bridge.data().undoAfter(isNew), Bridge.data().undoAfter(isNew)))
+                .containsOnly(true);
         DriverManager.getConnection(url, "sa", "").close();
-        assertThat(List.of(RunData.undoAfter(isNew), RunData.undoAfter(isNew))).containsOnly(false);
+        assertThat(List.of(Bridge.data().undoAfter(isNew), Bridge.data().undoAfter(isNew)))
+                .containsOnly(false);
     }
 }

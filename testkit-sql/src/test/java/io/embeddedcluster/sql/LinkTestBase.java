@@ -74,7 +74,7 @@ abstract class LinkTestBase {
     }
 
     final List<String> factsForCauses() {
-        return ClusterParts.of(JoinedWorld.of(world).links().get(0)).adapter().factsForCauses();
+        return ClusterParts.of(JoinedWorld.of(world).links().get(0)).data().factsForCauses();
     }
 
     /** Closes a connection, and returns the facts of its end. */

@@ -2,7 +2,7 @@ package io.embeddedcluster.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.server.PostgresServer;
@@ -80,7 +80,7 @@ class PostgresSnapshotsTest {
             }
         }
         assertThat(run("select datname from pg_database where oid >= 16384")).containsExactly("My-Shop");
-        return RunData.takeUnrestored();
+        return Bridge.data().takeUnrestored();
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.setup.Snapshots;
@@ -103,7 +103,7 @@ class SnapshotsTest {
                 new Client(url).run("xa start 'run'; insert into orders values (); xa end 'run'; xa prepare 'run'");
 
                 restore.run();
-                assertThat(RunData.takeUnrestored()).isEmpty();
+                assertThat(Bridge.data().takeUnrestored()).isEmpty();
             }
         }
     }
@@ -120,7 +120,7 @@ class SnapshotsTest {
 
             restore.run();
             assertThat(client.run("select * from prices")).isEmpty();
-            assertThat(String.join("; ", RunData.takeUnrestored()))
+            assertThat(String.join("; ", Bridge.data().takeUnrestored()))
                     .matches("setting net_retry_count; the content of `shop\\d+`.`prices`; user 'clerk'@'%'");
         }
     }
@@ -173,7 +173,7 @@ class SnapshotsTest {
 
                 restore.run();
                 assertThat(rows(client)).isEqualTo(before).contains(TEXT);
-                assertThat(RunData.takeUnrestored()).isEmpty();
+                assertThat(Bridge.data().takeUnrestored()).isEmpty();
                 assertThatThrownBy(() -> leftOver.run("commit")).isInstanceOf(Client.Failure.class);
             }
         } catch (SQLException e) {

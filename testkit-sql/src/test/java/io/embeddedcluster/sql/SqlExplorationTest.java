@@ -3,7 +3,7 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.Effects;

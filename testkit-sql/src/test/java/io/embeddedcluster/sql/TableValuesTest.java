@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TableValuesTest {
 
     private static Optional<Map<String, List<String>>> values(World world) {
-        return ClusterParts.of(JoinedWorld.of(world).links().get(0)).adapter().values();
+        return ClusterParts.of(JoinedWorld.of(world).links().get(0)).data().values();
     }
 
     private static SqlLink h2(World world, String settings) {

@@ -2,9 +2,9 @@ package io.embeddedcluster.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.catalog.ClientHooks;
-import io.embeddedcluster.internal.catalog.Hook;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
+import io.embeddedcluster.internal.explore.run.hook.ClientHooks;
+import io.embeddedcluster.internal.explore.run.hook.Hook;
 import java.lang.reflect.Constructor;
 import java.util.List;
 

@@ -162,6 +162,18 @@ public abstract class ModuleRules {
     }
 
     @Test
+    final void noOtherModuleKnowsTheExploration() {
+        noClasses()
+                .should(dependOnClassesThat(resideInAPackage("io.embeddedcluster.internal.explore..")
+                        .and(DescribedPredicate.describe(
+                                "are in another module",
+                                (JavaClass each) -> !code.contain(
+                                        each.getBaseComponentType().getName())))))
+                .because("a module tells an exploration its facts through its SystemAdapter and the Bridge")
+                .check(code);
+    }
+
+    @Test
     final void noClassNeedsSlf4j() {
         noClasses()
                 .that(areNot(Log.class).and(DescribedPredicate.not(runInAForeignServer())))

@@ -14,8 +14,9 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.engine.MessageHistory;
-import io.embeddedcluster.internal.moment.MomentCounter;
-import io.embeddedcluster.internal.moment.MomentCounts;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounter;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
@@ -315,7 +316,7 @@ public abstract class SystemContract<C extends RunningCluster> {
         try (C cluster = start();
                 Client client = connect(cluster);
                 JoinedWorld world = new JoinedWorld(List.of(cluster), List.of())) {
-            MomentCounter counter = MomentCounter.begin(world.moments());
+            MomentCounter counter = countMoments(world);
             try (counter) {
                 cluster.await().until("the cluster confirms a value", () -> client.append("first"));
             }
@@ -355,15 +356,21 @@ public abstract class SystemContract<C extends RunningCluster> {
         try (C cluster = start();
                 JoinedWorld world = new JoinedWorld(List.of(cluster), List.of());
                 // The requests with which the thread of the counter starts a client are no moments.
-                MomentCounter counter = CompletableFuture.supplyAsync(() -> MomentCounter.begin(world.moments()))
-                        .join();
+                MomentCounter counter =
+                        CompletableFuture.supplyAsync(() -> countMoments(world)).join();
                 Client client = connect(cluster)) {
             cluster.await().until("the cluster confirms a value", () -> client.append("first"));
 
             cluster.await()
-                    .until("the idle client can meet an outage", () -> hasOutage(counter.counts(), RequestRole.IDLES));
+                    .until(
+                            "the idle client can meet an outage",
+                            () -> hasOutage(counter.counts(), RequestRole.BETWEEN_CALLS));
             assertThat(hasOutage(counter.counts(), RequestRole.STARTS)).isEqualTo(hasStartRequests());
         }
+    }
+
+    private static MomentCounter countMoments(JoinedWorld world) {
+        return MomentCounter.begin(world.moments(), RequestCallers.begin(world.moments(), Optional.empty(), Set.of()));
     }
 
     private static boolean hasOutage(MomentCounts counts, RequestRole role) {

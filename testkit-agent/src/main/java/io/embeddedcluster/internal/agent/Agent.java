@@ -14,14 +14,15 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Installs the agent, and takes the orders of the worker, which calls these methods by reflection. Threading: any thread. */
+/** Installs the agent, and takes the orders of the runtime, which calls these methods by reflection. Threading: any thread. */
 public final class Agent {
 
     private static final Timekeeper TIMEKEEPER = new Timekeeper();
 
     private static volatile @Nullable Instrumentation instrumentation;
     private static volatile boolean ownsClock;
-    private static volatile String againstAgent = "";
+    private static volatile boolean isAttached;
+    private static volatile String againstAgent = "the agent has not started";
     private static volatile String againstJumps = "";
 
     private Agent() {}
@@ -34,8 +35,9 @@ public final class Agent {
      */
     public static void premain(String options, Instrumentation jvm) throws UnmodifiableClassException {
         JdkFit jdk = JdkFit.ofThisJvm();
-        againstAgent = jdk.againstAgent();
-        if (!againstAgent.isEmpty()) {
+        String misfit = jdk.againstAgent();
+        if (!misfit.isEmpty()) {
+            againstAgent = misfit;
             return;
         }
         Set<Module> agent = Set.of(Agent.class.getModule());
@@ -58,6 +60,18 @@ public final class Agent {
         }
         new Rewriter(TIMEKEEPER, ownsClock).install(jvm);
         instrumentation = jvm;
+        againstAgent = "";
+    }
+
+    /** The JVM of a test calls this method if it explores without workers. There the agent serves only {@link #watchCalls}. */
+    public static void agentmain(String options, Instrumentation jvm) throws UnmodifiableClassException {
+        isAttached = true;
+        premain("calls", jvm);
+    }
+
+    /** {@return whether the agent has come through {@link #agentmain}} */
+    public static boolean isAttached() {
+        return isAttached;
     }
 
     /** {@return why the clock must not jump; empty if it may} */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.explore.summary.Album;
+import io.embeddedcluster.internal.explore.summary.Grid;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -167,23 +167,6 @@ class ReportTest {
     }
 
     @Test
-    void albumHasALimitForAllRunsButThoseOfFinds() {
-        Picture small = new Picture("x");
-        Album album = new Album(small);
-        album.add("large pass", new Picture("x".repeat(Album.MOST_BYTES_OF_PASSED)), true, false);
-        album.add("late pass", small, true, false);
-        album.add("large failure", new Picture("x".repeat(Album.MOST_BYTES_OF_OTHERS)), false, false);
-        album.add("late failure", small, false, false);
-        album.add("find", small, false, true);
-
-        assertThat(album.wantsPassed()).isFalse();
-        assertThat(List.of("large pass", "late pass", "large failure", "late failure", "find"))
-                .filteredOn(name -> !album.of(name).equals(Picture.NONE))
-                .containsExactly("large pass", "large failure", "find");
-        assertThat(new Album(Picture.NONE).wantsPassed()).isFalse();
-    }
-
-    @Test
     void findingsOfEarlierTestsAreLeftOut() {
         StagedCluster cluster = new StagedCluster();
         cluster.findings.add(new Finding("earlier", Finding.Status.BROKEN, "", "", "", 0, 9, List.of()));

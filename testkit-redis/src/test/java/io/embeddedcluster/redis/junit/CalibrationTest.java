@@ -8,7 +8,7 @@ import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static io.embeddedcluster.redis.junit.Explorations.run;
 import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.ExplorationSpec;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;

@@ -6,7 +6,7 @@ import static io.embeddedcluster.redis.junit.Explorations.run;
 import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.worker.WorkerCommand;
+import io.embeddedcluster.internal.explore.run.worker.WorkerCommand;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
@@ -14,6 +14,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +31,8 @@ class MisfitsTest {
 
     private static final String ONE_WORKER = "embeddedcluster.explore.workers=1";
     private static final String VERDICT = " s: 1 passed, 1 violation, 0 deadlines, 0 unknown, 0 not tried";
+    private static final String WITHOUT_AGENT =
+            "The testkit sees only the calls in which the test's own thread waits, because ";
     private static final String JAVA =
             "Java " + Runtime.version().feature() + " (expected: a newer testkit, or an older JDK).";
 
@@ -107,6 +111,26 @@ class MisfitsTest {
                 .doesNotContain("FATAL", "IllegalArgumentException", "The last output of the worker");
     }
 
+    @Test
+    void jvmThatRefusesTheAgentGetsOneLineAndStillItsVerdict() throws IOException, InterruptedException {
+        assertThat(outputOfBuild("-XX:+DisableAttachMechanism", "-D" + Explorations.WITHOUT_WORKERS))
+                .contains(VERDICT)
+                .containsOnlyOnce(WITHOUT_AGENT + "the JVM has the option -XX:+DisableAttachMechanism.");
+    }
+
+    @Test
+    void parallelTestsGetNoAgentAndOtherTestsNoRemark() {
+        assertThat(summary(run(
+                        CounterTestCase.class,
+                        Explorations.WITHOUT_WORKERS,
+                        ONLY_WARN,
+                        "junit.jupiter.execution.parallel.enabled=true")))
+                .contains(VERDICT, WITHOUT_AGENT + "JUnit runs tests in parallel in this JVM.");
+        assertThat(summary(run(CounterTestCase.class, Explorations.WITHOUT_WORKERS, ONLY_WARN)))
+                .contains(VERDICT)
+                .doesNotContain(WITHOUT_AGENT);
+    }
+
     /** Each byte of the class file is one character for the expression. */
     private void writeChanged(String name, InputStream file, String expression, String replacement) throws IOException {
         String bytes = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -115,17 +139,18 @@ class MisfitsTest {
                 folder.resolve(name), bytes.replaceFirst(expression, replacement), StandardCharsets.ISO_8859_1);
     }
 
-    /** The workers inherit the option. */
-    private String outputOfBuild(String option) throws IOException, InterruptedException {
+    /** The workers inherit the options. */
+    private String outputOfBuild(String... options) throws IOException, InterruptedException {
         Path output = folder.resolve("output.txt");
-        Process build = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        option,
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dio.embeddedcluster.internal.explore.plan=true",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Build.class.getName())
+        List<String> words = new ArrayList<>(List.of(options));
+        words.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-Dio.embeddedcluster.internal.explore.plan=true",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Build.class.getName()));
+        Process build = new ProcessBuilder(words)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

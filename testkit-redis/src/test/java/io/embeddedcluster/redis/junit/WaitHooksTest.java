@@ -1,6 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
-import io.embeddedcluster.internal.rest.WaitHooks;
+import io.embeddedcluster.internal.explore.run.hold.WaitHooks;
 import io.embeddedcluster.support.HookFits;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.embeddedcluster.rocketmq.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.Map;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
@@ -16,11 +16,11 @@ class MessageCountsTest extends WithClients {
 
     @Test
     void messagesWaitOnlyForAGroupThatHasNotCommittedThem() throws Exception {
-        SystemAdapter adapter = ClusterParts.of(cluster).adapter();
+        ServerData data = ClusterParts.of(cluster).data();
         DefaultMQProducer shop = producer();
         shop.send(new Message(ORDERS, new byte[1]));
         shop.send(new Message(ORDERS, new byte[1]));
-        assertThat(adapter.messageCounts())
+        assertThat(data.messageCounts())
                 .isEqualTo(Map.of(
                         "topic orders", new MessageCounts(2, 0), "topic %DLQ%" + GROUP, new MessageCounts(0, 0)));
 
@@ -28,6 +28,6 @@ class MessageCountsTest extends WithClients {
         audit.setAutoCommit(false);
         audit.subscribe(ORDERS, "*");
         audit.start();
-        eventually(() -> assertThat(adapter.messageCounts()).containsEntry("topic orders", new MessageCounts(2, 2)));
+        eventually(() -> assertThat(data.messageCounts()).containsEntry("topic orders", new MessageCounts(2, 2)));
     }
 }

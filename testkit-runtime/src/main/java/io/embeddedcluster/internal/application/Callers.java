@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.catalog.ClientAddresses;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemFaults;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
 import io.embeddedcluster.internal.edge.RequestVerdict;
@@ -20,7 +22,7 @@ final class Callers implements AutoCloseable {
     /** An instance that opens more connections than this can leave its oldest sessions to the timeouts of the servers. */
     private static final int MOST_PRESENCES = 10_000;
 
-    private record Presence(Incarnation incarnation, SystemAdapter adapter, EdgeRequest request) {}
+    private record Presence(Incarnation incarnation, SystemFaults system, EdgeRequest request) {}
 
     private final Map<String, Incarnation> byConnection = new ConcurrentHashMap<>();
     private final Map<String, Presence> presences = new LinkedHashMap<>();
@@ -60,38 +62,39 @@ final class Callers implements AutoCloseable {
     }
 
     private Runnable watchRequests(ClusterParts member) {
-        SystemAdapter adapter = member.adapter();
+        SystemFaults system = member.systemFaults();
+        SystemTraffic traffic = member.traffic();
         return member.engine().edges().install("the sessions of instances", node -> new RequestRule() {
             @Override
             public RequestVerdict onRequest(EdgeRequest request) {
                 behind(node, request.peer())
-                        .ifPresent(incarnation -> note(member, new Presence(incarnation, adapter, request)));
+                        .ifPresent(incarnation -> note(member, traffic, new Presence(incarnation, system, request)));
                 return RequestVerdict.PASS;
             }
         });
     }
 
     private Runnable translateBehindTls(ClusterParts member) {
-        SystemAdapter adapter = member.adapter();
-        return adapter.hasTls()
+        ClientAddresses addresses = member.addresses();
+        return addresses.hasTls()
                 ? member.engine()
                         .edges()
                         .addListener((node, peer) -> behind(node, peer)
-                                .flatMap(incarnation -> adapter.translator(node, incarnation.ports())))
+                                .flatMap(incarnation -> addresses.translator(node, incarnation.ports())))
                 : () -> {};
     }
 
     /** A consumer without partitions fetches nothing, but it has joined its group. */
-    private void note(ClusterParts member, Presence presence) {
+    private void note(ClusterParts member, SystemTraffic traffic, Presence presence) {
         EdgeRequest request = presence.request();
         if (clientIds.size() < MOST_PRESENCES) {
             clientIds.add(request.clientId());
         }
-        if (presence.adapter().traffic().role(request.api()) == RequestRole.RECEIVES
+        if (traffic.role(request.api()) == RequestRole.RECEIVES
                 || !request.named("group").isEmpty()) {
             consumedFrom.add(member);
         }
-        presence.adapter().presence(request).ifPresent(name -> note(name, presence));
+        presence.system().presence(request).ifPresent(name -> note(name, presence));
     }
 
     /** Another instance can take a presence over, such as a transactional id. */
@@ -113,7 +116,7 @@ final class Callers implements AutoCloseable {
 
     /** Lets all that the servers keep for one start of an instance expire at once. */
     void expire(Incarnation incarnation) {
-        take(incarnation).forEach(presence -> presence.adapter().expire(presence.request()));
+        take(incarnation).forEach(presence -> presence.system().expire(presence.request()));
     }
 
     /** Forgets the connections of a start that has ended. */

@@ -1,11 +1,9 @@
 package io.embeddedcluster.internal.application;
 
-import io.embeddedcluster.internal.catalog.ClientCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /**
  * The application that a framework runs for a test in the test's JVM, such as a Spring context. It has no ports of its own, and the test holds
@@ -14,6 +12,9 @@ import java.util.function.BiFunction;
  * <p>Threading: any thread but an event loop.
  */
 public abstract class HostedApplication {
+    /** The property of an application context that aims a fault at its start. */
+    public static final String FAULT_AT_START = "embeddedcluster.fault-at-start";
+
     /** A timeout can give a test method a thread of its own. */
     private static final InheritableThreadLocal<HostedApplication> OF_THREAD = new InheritableThreadLocal<>();
 
@@ -45,13 +46,6 @@ public abstract class HostedApplication {
      * @return a function that starts the consumers again
      */
     public abstract Runnable kill(boolean dropsUnsentRecords);
-
-    /**
-     * Shows the sends of the framework's own clients. Only a JVM without the agent needs this.
-     *
-     * @param watch gets the names of each request and of its subjects; returns a function that notes the result of a batched send
-     */
-    public abstract void showSends(BiFunction<ClientCalls.Kind, List<String>, Runnable> watch);
 
     /** {@return the names of the classes of the application's own objects} They can come from the test sources. */
     public abstract Set<String> classNames();

@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.application;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.InstanceFactory;
 import java.time.Duration;
@@ -58,7 +58,7 @@ final class Incarnation {
         routes.stream()
                 .map(Route::member)
                 .distinct()
-                .forEach(member -> properties.putAll(member.adapter().properties(ports)));
+                .forEach(member -> properties.putAll(member.addresses().properties(ports)));
         this.handle = handleOf.apply(this);
     }
 

@@ -107,7 +107,7 @@ final class InstanceControl implements NodeControl {
 
     /** A fault can kill the instance while its factory runs, so this method waits without the lock. */
     private void startOnce() {
-        if (engine.servers().stream().anyMatch(member -> !member.adapter().hasServers())) {
+        if (engine.servers().stream().anyMatch(member -> !member.systemFaults().hasServers())) {
             Polling.await(
                     name() + " has released its ports",
                     RELEASE_LIMIT,

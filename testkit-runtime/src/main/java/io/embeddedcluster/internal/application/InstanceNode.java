@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.application;
 
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ClientAddresses;
 import io.embeddedcluster.internal.engine.live.ForwardingHandler;
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
@@ -60,10 +60,10 @@ record InstanceNode(Host host, Incarnation incarnation, Callers callers) impleme
         Connection(Stream client, Route route) {
             this.client = client;
             this.route = route;
-            SystemAdapter adapter = route.member().adapter();
-            this.translator = adapter.hasTls()
+            ClientAddresses addresses = route.member().addresses();
+            this.translator = addresses.hasTls()
                     ? Optional.empty()
-                    : adapter.translator(route.node().name(), incarnation.ports());
+                    : addresses.translator(route.node().name(), incarnation.ports());
         }
 
         StreamHandler join() {

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * The methods of a system's Java clients that show whose call a request is. Each method has the full name of its class.
- * A client that writes to a blocking socket of its own needs no such method. {@link HookedLibrary} must list the library of each method.
+ * A client that writes to a blocking socket of its own needs no such method. {@code HookedLibrary} must list the library of each method.
  *
  * @param receipts the methods that a thread calls when it gets messages
  * @param polls the methods in which a test waits for a message
@@ -20,9 +20,7 @@ public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> po
         /** Each request with these names can carry the call, until a call of the kind {@link #RESULT}. */
         BATCHED,
         /** The client has the result of a batched call. */
-        RESULT,
-        /** The caller waits for the request before it can send its first message. */
-        PREPARING
+        RESULT
     }
 
     /**

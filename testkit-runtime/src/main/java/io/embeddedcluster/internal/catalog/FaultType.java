@@ -44,9 +44,6 @@ public record FaultType(
     /** The same if an instance or an application context is about to start. */
     public static final String START = "START";
 
-    /** The same if a client has been silent for some time. */
-    public static final String IDLE = "IDLE_TIME";
-
     /** Only some deployments can meet these faults, so a plan has them only if the user asks for them. */
     public static final List<String> ON_REQUEST = List.of("read-only");
 
@@ -76,8 +73,8 @@ public record FaultType(
         SUITS_FIRST_CALL,
         /** The fault can also come while a client starts. */
         SUITS_START,
-        /** The fault can also come while a client is idle. */
-        SUITS_IDLE_TIME,
+        /** The fault can also come between the calls of a client, as in its idle time. Its {@code apis} do not count there. */
+        NEEDS_NO_REQUEST,
         /** The fault outlasts the waits of a test. So an exploration needs skipped time for it, and stops the clock of these waits. */
         LASTS_LONG,
         /** No client can work during this long fault, so the test must not go on with its own work either. */

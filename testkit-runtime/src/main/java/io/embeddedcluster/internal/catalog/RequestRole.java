@@ -12,8 +12,8 @@ public enum RequestRole {
     SUBSCRIBES,
     /** The application starts, or a client prepares its work. Such a moment is no step. No adapter returns this role. */
     STARTS,
-    /** A client has been silent for some time. Such a moment is no step. No adapter returns this role. */
-    IDLES,
+    /** A client is in some state between its calls, such as idle time. Such a moment is no step. No adapter returns this role. */
+    BETWEEN_CALLS,
     /** The server sends a message of a queue to a consumer, without a request. */
     DELIVERS,
     /** The request changes other data. */
@@ -28,8 +28,8 @@ public enum RequestRole {
         return this == RECEIVES || this == DELIVERS;
     }
 
-    /** {@return false for a start, and for idle time} */
+    /** {@return false for a start, and for a state between calls} */
     public boolean isWork() {
-        return this != STARTS && this != IDLES;
+        return this != STARTS && this != BETWEEN_CALLS;
     }
 }

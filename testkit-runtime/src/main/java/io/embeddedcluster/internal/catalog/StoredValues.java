@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Collects the answer to {@link SystemAdapter#values}, and limits its size. Threading: one thread at a time. */
+/** Collects the answer to {@link ServerData#values}, and limits its size. Threading: one thread at a time. */
 public final class StoredValues {
 
     /** The highest number of places, and of the values of one place. */

@@ -1,4 +1,4 @@
-/** The facts of a system in production: the moments of its clients, the faults that can come at each moment, and the hooks in its clients. */
+/** The facts of a system in production: the moments of its clients, the faults that can come at each moment, and the state of its servers. */
 @NullMarked
 package io.embeddedcluster.internal.catalog;
 

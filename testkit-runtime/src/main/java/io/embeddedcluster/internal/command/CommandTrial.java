@@ -2,7 +2,8 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.LinePort;
-import io.embeddedcluster.internal.explore.trial.Trial;
+import io.embeddedcluster.internal.engine.Causes;
+import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One execution of a test in any language. It gets the addresses of the clusters in its environment. Threading: the thread of the run. */
-final class CommandTrial implements Trial {
+final class CommandTrial implements ProgramExplorer.Execution {
 
     private static final Duration EXPLORED_LIMIT = Duration.ofMinutes(10);
     private static final Duration VISIBLE_LIMIT = Duration.ofDays(1);
@@ -33,6 +34,17 @@ final class CommandTrial implements Trial {
                         launched.logins().stream(),
                         launched.openLinks(options.ofWorld.links, options.ofWorld.databases).stream())
                 .toList();
+    }
+
+    /** Starts new clusters for the test. */
+    static CommandTrial start(List<LaunchedSystem> systems, CommandOptions options, long seed) {
+        LaunchedWorld launched = LaunchedWorld.start(systems, seed, false);
+        try {
+            return new CommandTrial(launched, options);
+        } catch (RuntimeException refusal) {
+            launched.close();
+            throw refusal;
+        }
     }
 
     @Override
@@ -94,7 +106,7 @@ final class CommandTrial implements Trial {
 
     @Override
     public String symptom(Throwable failure) {
-        return Trial.anomalyOf(failure).orElse("status " + lastStatus);
+        return Causes.anomaliesOf(failure).stream().findFirst().orElse("status " + lastStatus);
     }
 
     /** The testkit ends all processes that a command leaves behind. */
@@ -112,5 +124,10 @@ final class CommandTrial implements Trial {
     public String repetition(List<ArmedFault.Aim> aims, boolean needsCheck) {
         return "To repeat it, add this to the options of explore:\n\n"
                 + aims.stream().map(aim -> "--fault \"" + aim + "\"").collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public void close() {
+        launched.close();
     }
 }

@@ -2,29 +2,15 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.config.JvmSettings;
-import io.embeddedcluster.internal.explore.AcceptedFinds;
-import io.embeddedcluster.internal.explore.EarlierResults;
-import io.embeddedcluster.internal.explore.Exploration;
-import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.explore.Explored;
-import io.embeddedcluster.internal.explore.ResultFiles;
-import io.embeddedcluster.internal.explore.plan.PlanException;
-import io.embeddedcluster.internal.explore.suite.Suite;
+import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import io.embeddedcluster.internal.moment.ArmedFault;
-import io.embeddedcluster.internal.overview.Overview;
-import io.embeddedcluster.internal.report.FileName;
-import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -86,7 +72,7 @@ final class ExploreOptions {
             names = "--accepted",
             paramLabel = "<file>",
             scope = ScopeType.INHERIT,
-            description = "File with accepted finds; " + AcceptedFinds.NAME + " by default, if it exists.")
+            description = "File with accepted finds; " + ProgramExplorer.ACCEPTED_FINDS + " by default, if it exists.")
     private @Nullable Path accepted;
 
     @Option(
@@ -117,101 +103,43 @@ final class ExploreOptions {
     /** {@return the exit status of the program, after it has explored the test} */
     int run(List<LaunchedSystem> systems) throws IOException, InterruptedException {
         CommandLine program = Objects.requireNonNull(spec).commandLine();
-        ExplorationSpec exploration;
+        ProgramExplorer explorer;
         List<ArmedFault.Aim> aims;
         try {
-            exploration = exploration();
+            explorer = explorer();
             aims = faults.stream().map(ArmedFault.Aim::parse).toList();
         } catch (IllegalArgumentException misuse) {
             throw new CommandLine.ParameterException(program, misuse.getMessage());
         }
-        return aims.isEmpty()
-                ? explore(systems, exploration, program.getOut(), program.getErr())
-                : repeat(systems, aims);
+        return aims.isEmpty() ? explore(systems, explorer, program) : repeat(systems, aims);
     }
 
-    private ExplorationSpec exploration() throws IOException {
+    private ProgramExplorer explorer() throws IOException {
         test.check("explore");
         if (parallelism != null && (parallelism < 1 || parallelism > MOST_PARALLEL)) {
             throw new IllegalArgumentException(
                     "--parallel: " + parallelism + " (expected: 1 to " + MOST_PARALLEL + ")");
         }
-        return ExplorationSpec.of(
+        return new ProgramExplorer(new ProgramExplorer.Options(
                 String.join(" ", test.command),
-                key -> Optional.ofNullable(
-                                switch (key) {
-                                    case ExplorationSpec.SECONDS -> seconds;
-                                    case ExplorationSpec.SHARD -> shard;
-                                    case ExplorationSpec.FAIL -> fail;
-                                    default -> null;
-                                })
-                        .or(() -> JvmSettings.value(key)),
                 test.ofWorld.seed,
+                seconds,
+                shard,
+                fail,
                 except,
                 also,
                 Objects.requireNonNullElse(parallelism, 1),
-                acceptedFinds());
+                accepted));
     }
 
-    private AcceptedFinds acceptedFinds() throws IOException {
-        Path file = Objects.requireNonNullElse(accepted, Path.of(AcceptedFinds.NAME));
-        if (Files.isRegularFile(file)) {
-            return AcceptedFinds.read(file.toString(), Files.newInputStream(file));
-        }
-        if (accepted != null) {
-            throw new IllegalArgumentException("--accepted: " + file + " (expected: a file)");
-        }
-        return new AcceptedFinds(file.toString(), List.of());
-    }
-
-    /** Scripts take the path of the file from the last line of the standard output, so the verdict goes to the other stream. */
-    private int explore(List<LaunchedSystem> systems, ExplorationSpec exploration, PrintWriter out, PrintWriter err) {
+    private int explore(List<LaunchedSystem> systems, ProgramExplorer explorer, CommandLine program) {
         if (Files.exists(results) && !Files.isDirectory(results)) {
             throw new IllegalArgumentException("--results: " + results + " (expected: a folder, not a file)");
         }
-        ProgramRuns runs =
-                new ProgramRuns(systems, world -> new CommandTrial(world, test), StoreWatch.ofChildProcesses(), out);
-        ResultFiles files = ending -> Files.createDirectories(results)
-                .resolve(FileName.ofWords(exploration.test()) + ending)
-                .toAbsolutePath();
-        try (runs) {
-            Explored explored = explore(exploration, runs, files, out);
-            new Overview(List.of(explored.summary()), Map.of(), List.of())
-                    .showInJob()
-                    .ifPresent(out::println);
-            explored.write(files, file -> {}).lines().forEach(out::println);
-            out.flush();
-            Optional<String> complaint = explored.summary().complaint(exploration.failures());
-            complaint.ifPresent(text -> text.lines().forEach(err::println));
-            err.println(
-                    explored.summary().lastLine() + (runs.isInterrupted() ? " The exploration was interrupted." : ""));
-            err.flush();
-            return runs.hasFailed()
-                            || complaint.isPresent()
-                            || !explored.summary().obstacle().isEmpty()
-                    ? CommandLine.ExitCode.SOFTWARE
-                    : CommandLine.ExitCode.OK;
-        }
-    }
-
-    private static Explored explore(ExplorationSpec spec, ProgramRuns runs, ResultFiles files, PrintWriter out) {
-        try {
-            return new Exploration(
-                            spec,
-                            runs,
-                            Optional.empty(),
-                            EarlierResults.read(files, spec.shard()),
-                            Suite.of(Optional.empty()),
-                            out::println)
-                    .run()
-                    .orElseGet(() -> Explored.notAtAll(
-                            spec,
-                            runs.isInterrupted()
-                                    ? "the runs without faults have not ended"
-                                    : "the test fails without any fault"));
-        } catch (PlanException refusal) {
-            return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
-        }
+        return explorer.explore(
+                        seed -> CommandTrial.start(systems, test, seed), results, program.getOut(), program.getErr())
+                ? CommandLine.ExitCode.OK
+                : CommandLine.ExitCode.SOFTWARE;
     }
 
     private int repeat(List<LaunchedSystem> systems, List<ArmedFault.Aim> aims)

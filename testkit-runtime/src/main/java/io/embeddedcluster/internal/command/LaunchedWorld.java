@@ -104,7 +104,7 @@ public final class LaunchedWorld implements AutoCloseable {
     List<String> logins() {
         return systems.stream()
                 .map(Launched::cluster)
-                .flatMap(cluster -> ClusterParts.of(cluster).adapter().directProperties(cluster).entrySet().stream())
+                .flatMap(cluster -> ClusterParts.of(cluster).addresses().directProperties(cluster).entrySet().stream())
                 .map(property -> property.getKey() + "=" + property.getValue())
                 .toList();
     }

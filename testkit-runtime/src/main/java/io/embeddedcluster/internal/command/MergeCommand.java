@@ -1,20 +1,13 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.internal.explore.Failures;
-import io.embeddedcluster.internal.explore.Merger;
-import io.embeddedcluster.internal.explore.Summary;
-import io.embeddedcluster.internal.explore.SummaryFile;
-import io.embeddedcluster.internal.overview.Overview;
+import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -36,7 +29,7 @@ public final class MergeCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "<path>",
-            description = "Files that end in " + SummaryFile.ENDING + ", or folders with such files.")
+            description = "Files that end in " + ProgramExplorer.SUMMARY_ENDING + ", or folders with such files.")
     private List<Path> paths = new ArrayList<>();
 
     @Option(names = "--fail", paramLabel = "<results>", description = "What gives the status 1, as for explore.")
@@ -47,30 +40,20 @@ public final class MergeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Failures failures = fail == null ? Failures.DEFAULT : Failures.parse(fail);
+
         Set<Path> files = new TreeSet<>();
         for (Path path : paths) {
             files.addAll(filesAt(path));
         }
-        Map<Path, Summary> parts = new TreeMap<>();
-        for (Path file : files) {
-            parts.put(file, SummaryFile.read(file));
-        }
-        List<Summary> merged = Merger.merge(List.copyOf(parts.values()));
-        PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
-        merged.forEach(summary -> summary.text().lines().forEach(out::println));
         Path first = paths.get(0).toRealPath();
-        new Overview(merged, parts, List.of())
-                .publish(Files.isDirectory(first) ? first : first.resolveSibling(""))
-                .forEach(out::println);
-        List<String> complaints = merged.stream()
-                .flatMap(summary -> summary.complaint(failures).stream())
-                .toList();
-        complaints.stream().flatMap(String::lines).forEach(out::println);
-        out.flush();
-        return !complaints.isEmpty() || merged.stream().anyMatch(summary -> summary.hasFinds(failures))
-                ? CommandLine.ExitCode.SOFTWARE
-                : CommandLine.ExitCode.OK;
+        Path folder = Files.isDirectory(first) ? first : first.resolveSibling("");
+        return ProgramExplorer.merge(
+                        files,
+                        fail,
+                        folder,
+                        Objects.requireNonNull(spec).commandLine().getOut())
+                ? CommandLine.ExitCode.OK
+                : CommandLine.ExitCode.SOFTWARE;
     }
 
     private static List<Path> filesAt(Path path) throws IOException {
@@ -78,11 +61,11 @@ public final class MergeCommand implements Callable<Integer> {
             return List.of(path.toRealPath());
         }
         try (Stream<Path> all = Files.isDirectory(path) ? Files.walk(path.toRealPath()) : Stream.empty()) {
-            List<Path> files = all.filter(file -> file.toString().endsWith(SummaryFile.ENDING))
+            List<Path> files = all.filter(file -> file.toString().endsWith(ProgramExplorer.SUMMARY_ENDING))
                     .toList();
             if (files.isEmpty()) {
-                throw new IllegalArgumentException(path + " (expected: a file that ends in " + SummaryFile.ENDING
-                        + ", or a folder with such files)");
+                throw new IllegalArgumentException(path + " (expected: a file that ends in "
+                        + ProgramExplorer.SUMMARY_ENDING + ", or a folder with such files)");
             }
             return files;
         }

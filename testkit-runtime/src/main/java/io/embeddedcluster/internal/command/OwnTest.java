@@ -1,10 +1,6 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.internal.explore.Exploration;
-import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.explore.Summary;
-import io.embeddedcluster.internal.explore.trial.Trial;
-import io.embeddedcluster.internal.store.StoreWatch;
+import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
@@ -20,34 +16,36 @@ import java.util.function.Consumer;
  */
 public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps) {
 
-    /**
-     * Explores the test until its first failure, and prints each run. Prints the summary if no run has failed.
-     *
-     * @param seed 0 for a random seed
-     * @return whether a run with faults has failed; empty if the test fails without faults
-     */
+    /** As {@link ProgramExplorer#exploreOwnTest}. */
     public Optional<Boolean> explore(Duration limit, long seed, PrintWriter out) {
-        try (ProgramRuns runs = new ProgramRuns(
-                List.of(system), launched -> new Execution(launched.world(), steps), StoreWatch.NONE, out)) {
-            Optional<Summary> explored =
-                    Exploration.summarize(ExplorationSpec.ofOwnTest(name, limit, seed, List.of(), true), runs);
-            explored.filter(summary -> !runs.hasFailed())
-                    .ifPresent(summary -> summary.text().lines().forEach(out::println));
-            out.flush();
-            return explored.map(any -> runs.hasFailed());
-        }
+        return ProgramExplorer.exploreOwnTest(
+                name,
+                ofRun -> new Execution(LaunchedWorld.start(List.of(system), ofRun, false), steps),
+                limit,
+                seed,
+                out);
     }
 
-    private record Execution(JoinedWorld world, Consumer<World> steps) implements Trial {
+    private record Execution(LaunchedWorld launched, Consumer<World> steps) implements ProgramExplorer.Execution {
+
+        @Override
+        public JoinedWorld world() {
+            return launched.world();
+        }
 
         @Override
         public void proceed() {
-            steps.accept(world);
+            steps.accept(world());
         }
 
         @Override
         public String symptom(Throwable failure) {
             return failure.getClass().getName();
+        }
+
+        @Override
+        public void close() {
+            launched.close();
         }
     }
 }

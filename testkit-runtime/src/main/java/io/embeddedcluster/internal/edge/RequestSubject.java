@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.edge;
 
+import java.io.Serializable;
 import java.util.Comparator;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Comparator;
  * @param kind the type of the object, such as {@code topic} or {@code znode}; each protocol has its own types
  * @param name the name or path of the object
  */
-public record RequestSubject(String kind, String name) implements Comparable<RequestSubject> {
+public record RequestSubject(String kind, String name) implements Comparable<RequestSubject>, Serializable {
 
     private static final Comparator<RequestSubject> ORDER =
             Comparator.comparing(RequestSubject::kind).thenComparing(RequestSubject::name);

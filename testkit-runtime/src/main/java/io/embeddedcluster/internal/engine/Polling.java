@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
 import io.embeddedcluster.internal.journal.Wakeups;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

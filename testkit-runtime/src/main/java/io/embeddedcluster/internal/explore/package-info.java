@@ -1,6 +1,8 @@
 /**
- * Explores a test: plans its cases from runs without faults, runs and judges each case, and reports the result. The entry class is {@code
- * Exploration}. The package does not know JUnit, so the stand-alone programs use it too.
+ * All that only an exploration needs. {@code Exploration} tells the story of one exploration, and {@code CaseStory} the story of one case.
+ * A case passes the packages {@code plan}, {@code run}, {@code record}, {@code judge}, {@code confirm} and {@code explain}, in this order.
+ *
+ * <p>Code outside of this tree may use only {@code JunitExplorer} and {@code ProgramExplorer}.
  */
 @NullMarked
 package io.embeddedcluster.internal.explore;

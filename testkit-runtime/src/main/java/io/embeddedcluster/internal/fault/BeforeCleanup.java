@@ -24,7 +24,7 @@ public final class BeforeCleanup {
     /** Waits until a pool checks each connection that a fault can have broken. */
     public static void awaitPools(List<ClusterParts> members, Duration sinceLastFault) {
         members.stream()
-                .map(member -> member.adapter().traffic().uncheckedTimeInPools().minus(sinceLastFault))
+                .map(member -> member.traffic().uncheckedTimeInPools().minus(sinceLastFault))
                 .max(Comparator.naturalOrder())
                 .filter(rest -> rest.compareTo(Duration.ZERO) > 0)
                 .ifPresent(rest -> {

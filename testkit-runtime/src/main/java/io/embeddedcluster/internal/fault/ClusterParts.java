@@ -1,7 +1,13 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.ClientAddresses;
+import io.embeddedcluster.internal.catalog.ClientRecovery;
+import io.embeddedcluster.internal.catalog.RunLimits;
+import io.embeddedcluster.internal.catalog.ServerData;
+import io.embeddedcluster.internal.catalog.SystemFaults;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.world.RunningCluster;
@@ -85,8 +91,38 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
         return history().filter(History::isRecording);
     }
 
-    /** {@return the cluster as applications and explorations see it} */
-    public SystemAdapter adapter() {
+    /** {@return the name of the first node, which stands for the cluster} */
+    public String name() {
+        return cluster.nodes().stream().findFirst().map(ClusterNode::name).orElse("");
+    }
+
+    /** {@return the meaning of the requests} */
+    public SystemTraffic traffic() {
+        return faults.adapter().traffic();
+    }
+
+    /** {@return how a client reaches the nodes} */
+    public ClientAddresses addresses() {
+        return faults.adapter();
+    }
+
+    /** {@return the faults that only this system has} */
+    public SystemFaults systemFaults() {
+        return faults.adapter();
+    }
+
+    /** {@return whether the clients are back} */
+    public ClientRecovery recovery() {
+        return faults.adapter();
+    }
+
+    /** {@return the data of the servers} */
+    public ServerData data() {
+        return faults.adapter();
+    }
+
+    /** {@return the limits of repeated runs} */
+    public RunLimits limits() {
         return faults.adapter();
     }
 }

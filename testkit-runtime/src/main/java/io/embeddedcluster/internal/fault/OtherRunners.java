@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
-import io.embeddedcluster.internal.worker.BuildConsole;
+import io.embeddedcluster.internal.jvm.BuildConsole;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

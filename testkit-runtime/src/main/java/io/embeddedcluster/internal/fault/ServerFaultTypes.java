@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.fault;
 
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.HOLDS_TEST;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.LASTS_LONG;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_REQUEST;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
-import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_IDLE_TIME;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_START;
 
 import io.embeddedcluster.fault.ApplicationFault;
@@ -60,7 +60,7 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
         Stream<FaultType> restarts = Stream.of(
                         FaultType.after("restart-server", 5, restarted, REQUESTS),
                         FaultType.before("restart-server-before", 5, restarted, REQUESTS)
-                                .with(SUITS_IDLE_TIME))
+                                .with(NEEDS_NO_REQUEST))
                 .map(restart -> restart.does(context -> {
                     context.node().kill();
                     context.node().start();
@@ -96,7 +96,7 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
         return FaultType.before(
                         name, 5, FaultType.wholeCluster(nodes.get()) + " was out of reach for " + words, REQUESTS)
                 .decides(new Verdict.Drop())
-                .with(SPARES_INPUT, SUITS_START, SUITS_IDLE_TIME)
+                .with(SPARES_INPUT, SUITS_START, NEEDS_NO_REQUEST)
                 .does(context -> context.keep(List.of(faults.outage()), length));
     }
 

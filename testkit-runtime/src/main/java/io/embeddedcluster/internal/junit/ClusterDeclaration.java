@@ -265,7 +265,8 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         return outermostClass(usedBy);
     }
 
-    static ExtensionContext outermostClass(ExtensionContext context) {
+    /** {@return the outermost class around a test or class} */
+    public static ExtensionContext outermostClass(ExtensionContext context) {
         ExtensionContext outermost = context;
         while (outermost.getParent().flatMap(ExtensionContext::getTestClass).isPresent()) {
             outermost = outermost.getParent().orElseThrow();

@@ -1,8 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.explore.run.RunData;
-import io.embeddedcluster.internal.explore.run.SetUp;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
 import java.lang.reflect.Method;
@@ -34,16 +33,14 @@ abstract class ClusterLifecycle extends FailureReports
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        EndedTest.noteBegin(context);
+        JunitExplorer.testBegins(context);
         if (!isInCharge(context)) {
             return;
         }
-        RunData.saveNewStores();
+
         NewInstances.requireSameCluster(system, context);
         useCluster(context);
-        if (NestedRun.of(context).isPresent()) {
-            NestedRun.closeWithClass(context);
-        }
+        JunitExplorer.clusterRuns(context);
     }
 
     /** Does nothing if the test uses the cluster already. */
@@ -79,7 +76,7 @@ abstract class ClusterLifecycle extends FailureReports
             Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
         followCluster(context);
-        SetUp.offer(SetUp.Place.BEFORE_EACH, () -> TestWorlds.of(context));
+        JunitExplorer.beforeEachBegins(context);
         method.proceed();
     }
 
@@ -99,12 +96,7 @@ abstract class ClusterLifecycle extends FailureReports
 
     private void runTest(Invocation<Void> test, ExtensionContext context) throws Throwable {
         followCluster(context);
-        Optional<NestedRun> nested = NestedRun.of(context);
-        if (nested.isPresent()) {
-            nested.get().intercept(test, context);
-        } else {
-            test.proceed();
-        }
+        JunitExplorer.proceedDeclared(test, context);
     }
 
     @Override
@@ -137,14 +129,12 @@ abstract class ClusterLifecycle extends FailureReports
                         .effects()
                         .unusedChecks()
                         .requireNoneOfThisThread());
-        if (ExploreSwitch.isOn(context)) {
-            ExploreSwitch.around(context).add(context);
-        }
+        JunitExplorer.declaredTestEnds(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        ExploreSwitch.existing(context).ifPresent(explorations -> explorations.exploreAfter(context));
+        JunitExplorer.declaredClassEnds(context);
     }
 
     /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */

@@ -2,8 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.SettingNames;
-import io.embeddedcluster.internal.explore.ExplorationSpec;
-import io.embeddedcluster.internal.explore.suite.Budget;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 public final class ConfigurationParameters {
 
     /** The seed of the clusters of all systems, unless the parameter of a system has another seed. */
-    static final String WORLD_SEED = "embeddedcluster.seed";
+    public static final String WORLD_SEED = "embeddedcluster.seed";
 
     /** Whether the testkit explores each ordinary test that has a cluster. */
     public static final String EXPLORE = "embeddedcluster.explore";
@@ -99,23 +98,8 @@ public final class ConfigurationParameters {
 
     private Set<String> names(Set<String> settingNames) {
         Set<String> names = new TreeSet<>(settingNames);
-        names.addAll(List.of(
-                seed,
-                DROP_IN,
-                DROP_IN_DOCKER,
-                DROP_IN_IGNORE,
-                DROP_IN_LINKS,
-                SQL_LINKS,
-                EXPLORE,
-                ExplorationSpec.SECONDS,
-                ExplorationSpec.SHARD,
-                ExplorationSpec.ALSO,
-                Budget.MINUTES,
-                ExplorationSpec.EXCEPT,
-                ExplorationSpec.FAIL,
-                WorkerSettings.WORKERS,
-                WorkerSettings.CONTEXT,
-                WorkerSettings.TIME));
+        names.addAll(List.of(seed, DROP_IN, DROP_IN_DOCKER, DROP_IN_IGNORE, DROP_IN_LINKS, SQL_LINKS, EXPLORE));
+        names.addAll(JunitExplorer.SETTINGS);
         numbers.forEach(number -> names.add(prefix + number));
         return names;
     }

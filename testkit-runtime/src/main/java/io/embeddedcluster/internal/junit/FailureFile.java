@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.overview.ReportFolder;
+import io.embeddedcluster.internal.junit.platform.ReportFolder;
 import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.report.Report;
@@ -24,6 +24,8 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  * where CI collects them.
  */
 public final class FailureFile {
+    /** The configuration parameter with the name of a run that repeats a test under the same id. */
+    public static final String RUN = FailureFile.class.getName();
 
     /** One part of JUnit's unique id. The group is its value, without the parameters of a method. */
     private static final Pattern ID_PART = Pattern.compile("\\[(?!engine)[^:]+:([^](]+)[^]]*]");
@@ -33,7 +35,7 @@ public final class FailureFile {
     private FailureFile() {}
 
     /** Lets the page of this test compare its run with a run without faults. */
-    static void compareWith(ExtensionContext test, Picture withoutFaults) {
+    public static void compareWith(ExtensionContext test, Picture withoutFaults) {
         test.getStore(NAMESPACE).put(Picture.class, withoutFaults);
     }
 
@@ -78,8 +80,8 @@ public final class FailureFile {
         }
     }
 
-    /** In a URL, the # before the number of a run would end the path. */
-    static Path pageOf(ExtensionContext test) {
+    /** {@return the path of the page of a test} In a URL, the # before the number of a run would end the path. */
+    public static Path pageOf(ExtensionContext test) {
         return ReportFolder.ofTests().resolve(nameOfRun(test).replace("#", "") + ".html");
     }
 
@@ -88,7 +90,7 @@ public final class FailureFile {
     }
 
     /** Writes what the application has printed in the run of a find. Returns the text for the console, which is the output itself if the file cannot be written. */
-    static String writeOutput(ExtensionContext test, String run, String output) {
+    public static String writeOutput(ExtensionContext test, String run, String output) {
         try {
             return output.isBlank()
                     ? ""
@@ -111,7 +113,7 @@ public final class FailureFile {
 
     /** All nested runs of a test have its id, so the name of the run keeps the files of two finds apart. */
     private static String nameOfRun(ExtensionContext test) {
-        Optional<String> run = NestedRun.of(test).map(nested -> "." + FileName.ofWords(nested.name()));
+        Optional<String> run = test.getConfigurationParameter(RUN).map(name -> "." + FileName.ofWords(name));
         return FileName.ofTest(name(test) + run.orElse(""));
     }
 

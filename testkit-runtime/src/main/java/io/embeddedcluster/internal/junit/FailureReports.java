@@ -1,8 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.explore.run.Run;
-import io.embeddedcluster.internal.explore.run.SetUp;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -32,33 +31,20 @@ abstract class FailureReports
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        Optional<Run> run = JunitTrial.takeRun(context);
-        if (run.isEmpty()) {
-            throw withCluster(context, failure);
-        }
-        throw finish(run.get(), context, Optional.of(failure)).orElse(failure);
+        throw withCluster(
+                context, JunitExplorer.finishRun(context, Optional.of(failure)).orElse(failure));
     }
 
     /** The run of an exploration can fail although its test method has passed. */
     @Override
     public void afterTestExecution(ExtensionContext context) throws Exception {
-        Optional<Throwable> failure =
-                JunitTrial.takeRun(context).flatMap(run -> finish(run, context, context.getExecutionException()));
+        Optional<Throwable> failure = JunitExplorer.finishRun(context, context.getExecutionException())
+                .map(thrown -> withCluster(context, thrown));
         if (failure.isPresent()) {
             if (failure.get() instanceof Error error) {
                 throw error;
             }
             throw (Exception) failure.get();
-        }
-    }
-
-    private static Optional<Throwable> finish(Run run, ExtensionContext context, Optional<Throwable> failure) {
-        try {
-            JunitTrial.finish(run, context, failure);
-            return Optional.empty();
-        } catch (Throwable thrown) {
-            NestedRun.of(context).ifPresent(nested -> nested.hasEndedWith(thrown));
-            return Optional.of(withCluster(context, thrown));
         }
     }
 
@@ -69,7 +55,7 @@ abstract class FailureReports
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        SetUp.hasFailed();
+        JunitExplorer.beforeEachFails();
         throw withCluster(context, failure);
     }
 
@@ -93,9 +79,7 @@ abstract class FailureReports
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw NestedRun.of(context)
-                .map(nested -> nested.afterFailedCleanup(failure))
-                .orElseGet(() -> withCluster(context, failure));
+        throw JunitExplorer.afterEachFails(context, failure).orElseGet(() -> withCluster(context, failure));
     }
 
     @Override

@@ -1,11 +1,8 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.kept.KeptContext;
-import io.embeddedcluster.internal.explore.run.RunData;
-import io.embeddedcluster.internal.worker.StreamsDefault;
+import io.embeddedcluster.internal.bridge.Bridge;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -25,7 +22,7 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
     }
 
     /** {@return why runs would not begin in a known state} */
-    Optional<String> sharedState() {
+    public Optional<String> sharedState() {
         if (template.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
             return Optional.of("all runs use the same test instance (expected: Lifecycle.PER_METHOD)");
         }
@@ -36,12 +33,13 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
         return Optional.empty();
     }
 
-    boolean areParallel() {
+    /** {@return whether JUnit executes the runs at the same time} */
+    public boolean areParallel() {
         return TestAnnotations.isParallel(template);
     }
 
     /** Gives the next run new clusters with this seed; 0 for a random seed. */
-    void beginRun(long seed) {
+    public void beginRun(long seed) {
         declarations.forEach(declaration -> declaration.giveEachRunANewCluster(seed));
         replaceClustersOfOwner(seed);
     }
@@ -51,17 +49,7 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
         declarations.stream()
                 .findFirst()
                 .flatMap(ClusterDeclaration::otherOwner)
-                .filter(any -> KeptContext.started().isEmpty())
+                .filter(any -> !Bridge.keepsApplication())
                 .ifPresent(owner -> owner.replace(template, seed));
-    }
-
-    /** Executes a run in the test's own JVM without the old stores of Kafka Streams, unless other tests can start Streams meanwhile. */
-    static <T> T withoutOldStores(ExtensionContext test, Supplier<T> run) {
-        return ExploreSwitch.isParallel(test) ? run.get() : StreamsDefault.inNewFolder(run);
-    }
-
-    /** Executes a run in the test's own JVM, and undoes it in the databases of containers, unless other tests can use them meanwhile. */
-    <T> T undoAfter(Supplier<T> run) {
-        return ExploreSwitch.isParallel(template) ? run.get() : RunData.undoAfter(run);
     }
 }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.trial.Trial;
+import io.embeddedcluster.internal.engine.Causes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,6 +20,7 @@ public record Symptom(Class<? extends Throwable> type, Optional<String> anomaly,
                 .filter(frame -> frame.getClassName().equals(testClass))
                 .map(StackTraceElement::getLineNumber)
                 .toList();
-        return new Symptom(failure.getClass(), Trial.anomalyOf(failure), lines);
+        return new Symptom(
+                failure.getClass(), Causes.anomaliesOf(failure).stream().findFirst(), lines);
     }
 }

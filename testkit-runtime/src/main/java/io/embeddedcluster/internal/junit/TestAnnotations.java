@@ -16,6 +16,8 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /** Finds the annotations of a test. */
 public final class TestAnnotations {
+    /** The configuration parameter with which JUnit runs tests in parallel. */
+    public static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
     private TestAnnotations() {}
 
@@ -29,7 +31,7 @@ public final class TestAnnotations {
     }
 
     /** {@return whether the class of a test, or a class around it, has an {@code @AfterAll} method} */
-    static boolean hasAfterAll(ExtensionContext test) {
+    public static boolean hasAfterAll(ExtensionContext test) {
         return placesAround(test)
                 .anyMatch(place -> place instanceof Class<?> type
                         && !AnnotationSupport.findAnnotatedMethods(
@@ -40,8 +42,7 @@ public final class TestAnnotations {
     /** {@return whether JUnit executes this test or class beside other tests} */
     static boolean isParallel(ExtensionContext context) {
         return context.getExecutionMode() == ExecutionMode.CONCURRENT
-                && context.getConfigurationParameter(SecondJunit.PARALLEL, Boolean::valueOf)
-                        .orElse(false);
+                && context.getConfigurationParameter(PARALLEL, Boolean::valueOf).orElse(false);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.bridge.CollectingRun;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
@@ -62,6 +64,14 @@ public final class TestWorlds {
         });
     }
 
+    /** Takes the clusters and clients out of the static fields of a class. */
+    public static void emptyStaticFields(ExtensionContext ofClass) {
+        for (ClusterDeclaration<?> declaration : declarations(ofClass)) {
+            ClusterFields marked = new ClusterFields(declaration.system());
+            marked.ofClass(ofClass.getRequiredTestClass(), ofClass).forEach(field -> marked.clear(field, null));
+        }
+    }
+
     private static Optional<JoinedWorld> find(ExtensionContext context) {
         return Optional.ofNullable(context.getStore(NAMESPACE).get(new Key(context.getUniqueId()), Kept.class))
                 .map(Kept::world);
@@ -87,8 +97,8 @@ public final class TestWorlds {
 
     /** {@return the world of the present run of the switch, or the world that a test without annotations has made itself} */
     static Optional<JoinedWorld> undeclared(ExtensionContext test) {
-        return UndeclaredRun.current()
-                .flatMap(UndeclaredRun::world)
+        return Bridge.undeclaredRun()
+                .flatMap(CollectingRun::world)
                 .or(() -> JoinedWorld.lastOfUser()
                         .filter(any -> test.getTestMethod().isPresent()
                                 && declarations(test).isEmpty()));

@@ -1,12 +1,9 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.kept.ClassContainers;
-import io.embeddedcluster.internal.explore.kept.KeptContext;
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -24,27 +21,15 @@ public final class UndeclaredClusters extends FailureReports
     /** Called by JUnit. */
     public UndeclaredClusters() {}
 
-    /** JUnit closes the oldest resource of a class last. So the explorations begin when the containers of the class have stopped. */
     @Override
     public void beforeAll(ExtensionContext context) throws ClassNotFoundException {
-        if (RunData.isInRun()) {
-            // A static initializer can start and fill a database, and no later run repeats it.
-            Class<?> test = context.getRequiredTestClass();
-            Class.forName(test.getName(), true, test.getClassLoader());
-            RunData.saveNewStores();
-        }
-        if (ExploreSwitch.isOn(context)) {
-
-            ExploreSwitch unusedReserved = ExploreSwitch.around(context);
-            UsedClusters.watchSetUp(context);
-        }
+        JunitExplorer.classBegins(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        RunData.saveNewStores();
-        watchSetUp(context);
-        EndedTest.noteBegin(context);
+        JunitExplorer.testBegins(context);
+        JunitExplorer.setUpBegins(context);
         JoinedWorld.forgetLastOfUser();
     }
 
@@ -53,28 +38,15 @@ public final class UndeclaredClusters extends FailureReports
     public <T> T interceptTestClassConstructor(
             Invocation<T> constructor, ReflectiveInvocationContext<Constructor<T>> which, ExtensionContext context)
             throws Throwable {
-        watchSetUp(context);
+        JunitExplorer.setUpBegins(context);
         return constructor.proceed();
-    }
-
-    private static void watchSetUp(ExtensionContext context) {
-        if (ExploreSwitch.isOn(context)) {
-            UsedClusters.watchSetUp(context);
-        }
     }
 
     @Override
     public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
-        Optional<NestedRun> nested = NestedRun.of(context);
-        if (nested.isPresent() && TestWorlds.declarations(context).isEmpty()) {
-            nested.get().intercept(test, context);
-        } else if (ExploreSwitch.isOn(context)) {
-            UsedClusters.watch(test, context);
-        } else {
-            test.proceed();
-        }
+        JunitExplorer.proceed(test, context);
     }
 
     @Override
@@ -86,17 +58,11 @@ public final class UndeclaredClusters extends FailureReports
 
     @Override
     public void afterEach(ExtensionContext context) {
-        if (NestedRun.of(context).isPresent()) {
-            UndeclaredRun.current().ifPresent(UndeclaredRun::endTest);
-        } else if (ExploreSwitch.isOn(context)) {
-            ExploreSwitch.around(context).add(context);
-        }
+        JunitExplorer.testEnds(context);
     }
 
-    /** An application closes much faster while its servers still run. */
     @Override
     public void afterAll(ExtensionContext context) {
-        KeptContext.started().ifPresent(kept -> ClassContainers.keep(context, kept));
-        ExploreSwitch.existing(context).ifPresent(explorations -> explorations.closeApplicationsAfter(context));
+        JunitExplorer.classEnds(context);
     }
 }

@@ -110,7 +110,7 @@ public final class ArmedFault implements Moments.Listener {
     /** Begins to wait for the moment. Closing the fault ends its waits, and returns when the fault is undone. */
     public Fault arm() {
         Runnable removal = moments.listen(this);
-        Runnable endOfLooks = aim.moment().startsWith(FaultType.IDLE) ? IdleClients.showTo(this, moments) : () -> {};
+        Runnable endOfLooks = ClientState.show(state -> aim.moment().startsWith(state.name()), this, moments);
         return moments.members()
                 .get(0)
                 .active()

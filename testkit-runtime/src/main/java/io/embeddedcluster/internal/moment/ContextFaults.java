@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
 import io.embeddedcluster.internal.edge.RequestVerdict;
@@ -29,8 +29,9 @@ record ContextFaults(Moments moments, HostedApplication application) {
             "the listeners and producers of the application context were killed and started again";
 
     /** {@return the faults at the requests to one member} An application with instances gets its kills there. */
-    Stream<FaultType> all(SystemAdapter adapter, Predicate<String> requests) {
-        Predicate<String> apis = requests.and(api -> adapter.traffic().role(api) != RequestRole.READS);
+    Stream<FaultType> all(ClusterParts member, Predicate<String> requests) {
+        SystemFaults system = member.systemFaults();
+        Predicate<String> apis = requests.and(api -> member.traffic().role(api) != RequestRole.READS);
         Stream<FaultType> kills = Stream.of(
                         FaultType.after("kill-context-after", 3, KILLED, apis),
                         FaultType.before("kill-context-before", 3, KILLED, apis))
@@ -44,11 +45,11 @@ record ContextFaults(Moments moments, HostedApplication application) {
                         "the application context stood still until the servers had given it up, and then went on",
                         apis)
                 .onlyAt(request -> moments.applications().isEmpty()
-                        && adapter.presence(request).isPresent())
+                        && system.presence(request).isPresent())
                 .does(context -> {
-                    adapter.expire(context.request());
+                    system.expire(context.request());
                     // A process that stands still also loses the consumer whose records its transaction handles.
-                    adapter.expireClientsBut(Set.of());
+                    system.expireClientsBut(Set.of());
                     context.awaitTakeover();
                 });
         return Stream.concat(kills, Stream.of(pause))
@@ -61,7 +62,7 @@ record ContextFaults(Moments moments, HostedApplication application) {
         try {
             if (moments.population() > 0) {
                 Set<String> living = livingClients(context);
-                moments.members().forEach(member -> member.adapter().expireClientsBut(living));
+                moments.members().forEach(member -> member.systemFaults().expireClientsBut(living));
             }
         } finally {
             restart.run();

@@ -26,7 +26,7 @@ record CutOffClient(Predicate<EdgeRequest> isOfClient, HeldRequests held) implem
                         5,
                         "this client was cut off from the servers for " + LongFaults.words(LongFaults.ABSENCE),
                         api -> true)
-                .with(FaultType.Trait.SPARES_INPUT, FaultType.Trait.LASTS_LONG, FaultType.Trait.SUITS_IDLE_TIME)
+                .with(FaultType.Trait.SPARES_INPUT, FaultType.Trait.LASTS_LONG, FaultType.Trait.NEEDS_NO_REQUEST)
                 .does(context -> cutOff(context, moments, member));
     }
 

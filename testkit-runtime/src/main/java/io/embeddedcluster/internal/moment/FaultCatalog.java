@@ -3,8 +3,8 @@ package io.embeddedcluster.internal.moment;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_INSTANCE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_REQUEST;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
-import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_IDLE_TIME;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SUITS_START;
 
 import io.embeddedcluster.internal.application.ApplicationEngine;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the faults of a world: those that every system has, and those of its systems. A fault of a system replaces a common fault of the same name. */
-final class FaultCatalog {
+public final class FaultCatalog {
 
     private static final Duration LATE = Duration.ofMillis(500);
 
@@ -49,27 +49,29 @@ final class FaultCatalog {
         if (!capabilities.contains(NodeCapability.REQUEST_FAULTS)) {
             return List.of();
         }
-        Stream<FaultType> common = member.adapter().hasServers()
+        Stream<FaultType> common = member.systemFaults().hasServers()
                 ? Stream.of(
                                 ofConnections(),
                                 Stream.of(
-                                        LateRequest.overtaken(moments, member.adapter()),
+                                        LateRequest.overtaken(moments, member.traffic()),
                                         CutOffClient.faultType(moments, member)),
                                 new WorldOutages(moments).ofRequests(member, REQUESTS),
                                 ofInstances(REQUESTS, 3, Optional.of(new Verdict.Drop())),
                                 moments.killableContext().stream()
-                                        .flatMap(application -> new ContextFaults(moments, application)
-                                                .all(member.adapter(), REQUESTS)),
+                                        .flatMap(application ->
+                                                new ContextFaults(moments, application).all(member, REQUESTS)),
                                 member.target().commonFaultTypes())
                         .flatMap(some -> some)
                 : ofInstances(REQUESTS, 3, Optional.of(new Verdict.Reset()));
-        return Stream.concat(member.adapter().faultTypes().stream(), common).toList();
+        return Stream.concat(member.systemFaults().faultTypes().stream(), common)
+                .toList();
     }
 
     /** {@return the faults at an effect, and at the start of an application} If instances can listen, a second instance would find its port taken. */
     static List<FaultType> ofEffects(Moments moments) {
         List<ClusterParts> members = moments.members();
-        boolean canAdd = members.stream().allMatch(member -> member.adapter().hasServers());
+        boolean canAdd =
+                members.stream().allMatch(member -> member.systemFaults().hasServers());
         return Stream.of(
                         ofInstances(EFFECTS, 1, Optional.empty()),
                         Stream.of(
@@ -92,7 +94,7 @@ final class FaultCatalog {
                                         })),
                         Deployments.all(),
                         members.stream()
-                                .flatMap(member -> member.adapter().faultTypes().stream())
+                                .flatMap(member -> member.systemFaults().faultTypes().stream())
                                 .filter(faultType -> faultType.apis().test(FaultType.EFFECT)),
                         new WorldOutages(moments).withoutRequest().filter(any -> canAdd))
                 .flatMap(some -> some)
@@ -100,6 +102,7 @@ final class FaultCatalog {
                 .toList();
     }
 
+    /** A system without servers, such as ZeroMQ, gets none of these faults, and names its own. */
     private static Stream<FaultType> ofConnections() {
         return Stream.of(
                 FaultType.after("lose-answer", 2, "the answer of {node} was lost with its connection", REQUESTS)
@@ -131,7 +134,7 @@ final class FaultCatalog {
         String paused = "{instance} stood still until the servers had given it up, and then went on";
         Stream<FaultType> kills = Stream.of(
                         FaultType.before("kill-instance-before", rank, killed, apis)
-                                .with(SUITS_IDLE_TIME)
+                                .with(NEEDS_NO_REQUEST)
                                 .does(FaultCatalog::kill),
                         FaultType.after("kill-instance-after", rank, killed, apis)
                                 .with(SUITS_START)
@@ -174,13 +177,12 @@ final class FaultCatalog {
     }
 
     /** {@return a function that lists the faults at an occurrence} The clusters must run. */
-    static Function<Occurrence, List<MomentCounts.Option>> options(Moments moments) {
+    public static Function<Occurrence, List<FaultType>> ofOccurrences(Moments moments) {
         List<FaultType> ofEffects = ofEffects(moments);
         Map<ClusterParts, List<FaultType>> ofRequests = moments.members().stream()
                 .collect(Collectors.toMap(member -> member, member -> ofRequests(moments, member)));
         return occurrence -> occurrence
                 .suitable(occurrence.hasNode() ? ofRequests.getOrDefault(occurrence.member(), List.of()) : ofEffects)
-                .map(MomentCounts.Option::of)
                 .toList();
     }
 }

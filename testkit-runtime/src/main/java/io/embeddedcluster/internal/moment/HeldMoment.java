@@ -8,7 +8,7 @@ import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -92,7 +92,7 @@ final class HeldMoment implements FaultContext {
     }
 
     private boolean hasLaggingClient() {
-        return moments.members().stream().anyMatch(member -> member.adapter().hasLaggingClient());
+        return moments.members().stream().anyMatch(member -> member.recovery().hasLaggingClient());
     }
 
     @Override

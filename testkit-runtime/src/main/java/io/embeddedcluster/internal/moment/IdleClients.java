@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Makes a moment of each time in which a client does no work at a cluster or link. A client is an instance, or else all connections with one session and
@@ -28,8 +29,8 @@ final class IdleClients implements Moments.Listener {
 
     private IdleClients() {}
 
-    /** Shows one listener the idle times, and returns a function that ends this. Each look costs a worker a jump, so only some listeners ask for it. */
-    static Runnable showTo(Moments.Listener listener, Moments moments) {
+    /** Gives a consumer the last request of each client that has become idle, and returns a function that ends this. */
+    static Runnable watch(Moments moments, Consumer<Occurrence> idle) {
         IdleClients clients = new IdleClients();
         Runnable removal = moments.listen(clients);
         Runnable stop = moments.members()
@@ -41,7 +42,7 @@ final class IdleClients implements Moments.Listener {
                         () -> clients.takeIdle().stream()
                                 .filter(last ->
                                         last.instance().map(Instance::isRunning).orElse(true))
-                                .forEach(last -> listener.besideWork(last.idleTime())));
+                                .forEach(idle));
         return () -> {
             removal.run();
             stop.run();

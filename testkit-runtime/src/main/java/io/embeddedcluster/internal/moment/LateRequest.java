@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,13 +28,13 @@ public final class LateRequest implements Moments.Listener {
     }
 
     /** {@return the fault of a plan, which holds a write while other clients work} */
-    static FaultType overtaken(Moments moments, SystemAdapter adapter) {
+    static FaultType overtaken(Moments moments, SystemTraffic traffic) {
         Set<RequestRole> writes = Set.of(RequestRole.WRITES, RequestRole.SENDS);
         return FaultType.before(
                         NAME,
                         4,
                         "the request to {node} was late, so that other clients overtook it",
-                        api -> writes.contains(adapter.traffic().role(api)))
+                        api -> writes.contains(traffic.role(api)))
                 .with(FaultType.Trait.LEAVES_NO_TRACE, FaultType.Trait.NEEDS_NO_RECONNECT, FaultType.Trait.SPARES_INPUT)
                 .does(context -> {
                     LateRequest others = new LateRequest(context.request().peer());

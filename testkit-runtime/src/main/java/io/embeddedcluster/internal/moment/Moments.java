@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.application.StartWatcher;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
@@ -17,8 +17,6 @@ import io.embeddedcluster.internal.effect.EffectWatcher;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.journal.Wakeups;
-import io.embeddedcluster.internal.source.CallLine;
-import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.Instance;
 import java.time.Duration;
@@ -43,12 +41,12 @@ import java.util.function.Supplier;
  */
 public final class Moments implements AutoCloseable {
 
-    /** Threading: event loops, and the threads of the application. */
-    interface Listener {
+    /** Sees the occurrences. Threading: event loops, and the threads of the application. */
+    public interface Listener {
         /** {@return what happens to the request or response; for an effect, the listener itself lets the thread wait} */
         Optional<Verdict> at(Occurrence occurrence);
 
-        /** As {@link #at}, for a start or for idle time. */
+        /** As {@link #at}, for a start or for a {@link ClientState}. */
         default Optional<Verdict> besideWork(Occurrence occurrence) {
             return Optional.empty();
         }
@@ -80,7 +78,7 @@ public final class Moments implements AutoCloseable {
     private Optional<Runnable> effectWatch = Optional.empty();
     private volatile Optional<HostedApplication> killableContext = Optional.empty();
     private volatile boolean hasLookedForContext;
-    private volatile RequestCallers callers = new RequestCallers(Optional.empty(), Set.of());
+    private volatile CallerSource callers = CallerSource.NONE;
 
     /** @param members of the world; the first member keeps the effects */
     public Moments(Supplier<List<ClusterParts>> members) {
@@ -107,28 +105,18 @@ public final class Moments implements AutoCloseable {
         return killableContext;
     }
 
-    /** Lets these callers say from now on whose call each request is. */
-    public void use(RequestCallers next) {
+    /** Lets a source say from now on whose call each request is. */
+    public void use(CallerSource next) {
         callers = next;
         members().forEach(next::watch);
     }
 
-    RequestCallers callers() {
+    CallerSource callers() {
         return callers;
     }
 
-    /** {@return the line of the first call of the application; only a worker knows it} */
-    public Optional<CallLine> firstCallLine() {
-        return callers().firstLine();
-    }
-
-    /** {@return the code of the test; empty for a command} */
-    public Optional<TestCode> testCode() {
-        return callers.code();
-    }
-
-    /** {@return a function that removes the listener} */
-    synchronized Runnable listen(Listener listener) {
+    /** Shows a listener the requests, the effects and the starts, and returns a function that removes it. */
+    public synchronized Runnable listen(Listener listener) {
         listeners.add(listener);
         if (effectWatch.isEmpty()) {
             ClusterParts first = members().get(0);
@@ -137,6 +125,12 @@ public final class Moments implements AutoCloseable {
         }
         membersChanged();
         return () -> listeners.remove(listener);
+    }
+
+    /** As {@link #listen}, but also for each {@link ClientState}. */
+    public Runnable listenToAll(Listener listener) {
+        List<Runnable> removals = List.of(listen(listener), ClientState.show(any -> true, listener, this));
+        return () -> removals.forEach(Runnable::run);
     }
 
     /** Watches the links and applications that the world has got since the last call. */
@@ -153,7 +147,7 @@ public final class Moments implements AutoCloseable {
             application.watchStarts(new OfStarts());
         }
         return member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)
-                ? member.engine().edges().install("moments", node -> new Requests(member, member.adapter(), node))
+                ? member.engine().edges().install("moments", node -> new Requests(member, node))
                 : () -> {};
     }
 
@@ -170,13 +164,13 @@ public final class Moments implements AutoCloseable {
     /** {@return how many members and sessions the servers know} */
     public int population() {
         return members().stream()
-                .mapToInt(member -> member.adapter().population())
+                .mapToInt(member -> member.recovery().population())
                 .sum();
     }
 
     /** {@return whether the clients have shared out their work} */
     boolean isCalm() {
-        return members().stream().allMatch(member -> member.adapter().isCalm());
+        return members().stream().allMatch(member -> member.recovery().isCalm());
     }
 
     /** {@return whether this many members and sessions are there, and have shared out their work} */
@@ -187,7 +181,7 @@ public final class Moments implements AutoCloseable {
     /** {@return how long the clients of the slowest system wait before they connect again} */
     public Duration reconnectPause() {
         return members().stream()
-                .map(member -> member.adapter().traffic().reconnectPause())
+                .map(member -> member.traffic().reconnectPause())
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
     }
@@ -198,7 +192,7 @@ public final class Moments implements AutoCloseable {
     }
 
     /** Forgets the times of the setup of a test. */
-    void beginTest() {
+    public void beginTest() {
         progressNanos = System.nanoTime();
         longestGapNanos.set(0);
     }
@@ -230,7 +224,7 @@ public final class Moments implements AutoCloseable {
     /** {@return the {@link SystemTraffic#libraryPackages} of all members} */
     public List<String> libraryPackages() {
         return members().stream()
-                .flatMap(member -> member.adapter().traffic().libraryPackages().stream())
+                .flatMap(member -> member.traffic().libraryPackages().stream())
                 .toList();
     }
 
@@ -259,15 +253,15 @@ public final class Moments implements AutoCloseable {
 
     private final class Requests implements RequestRule {
         private final ClusterParts member;
-        private final SystemAdapter adapter;
+        private final SystemTraffic traffic;
         private final String node;
 
         /** The requests that a fault has refused. Some servers send the error as an answer, but they have not served the request. */
         private final Set<EdgeRequest> refused = Collections.newSetFromMap(new IdentityHashMap<>());
 
-        Requests(ClusterParts member, SystemAdapter adapter, String node) {
+        Requests(ClusterParts member, String node) {
             this.member = member;
-            this.adapter = adapter;
+            this.traffic = member.traffic();
             this.node = node;
         }
 
@@ -291,15 +285,13 @@ public final class Moments implements AutoCloseable {
         }
 
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
-            RequestRole role = adapter.traffic().role(request.api());
+            RequestRole role = traffic.role(request.api());
             if (request.isFromNode()) {
                 return Optional.empty();
             }
             if (role == RequestRole.NONE || role == RequestRole.SUBSCRIBES) {
-                if (side == FaultType.Side.BEFORE) {
-                    callers.prepares(occurrence(request, role, side));
-                }
-                return role == RequestRole.SUBSCRIBES || adapter.traffic().startsClient(request.api())
+
+                return role == RequestRole.SUBSCRIBES || traffic.startsClient(request.api())
                         ? show(occurrence(request, RequestRole.STARTS, side))
                         : Optional.empty();
             }
@@ -311,7 +303,7 @@ public final class Moments implements AutoCloseable {
             if (request.isInVain() || (role == RequestRole.RECEIVES && side == FaultType.Side.BEFORE)) {
                 return Optional.empty();
             }
-            if (!hasEffects && side == FaultType.Side.AFTER && adapter.traffic().showsProgress(request.api())) {
+            if (!hasEffects && side == FaultType.Side.AFTER && traffic.showsProgress(request.api())) {
                 progress();
             }
             if (occurrence.isReceipt()) {

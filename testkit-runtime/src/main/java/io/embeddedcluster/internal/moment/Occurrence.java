@@ -52,12 +52,8 @@ public record Occurrence(
         return new Occurrence(member, node, request, role, side, instance, known);
     }
 
-    boolean mayBeOfTest() {
-        return caller == Caller.TEST || caller == Caller.MAYBE_TEST;
-    }
-
     /** {@return the id of the client, or else its connection} */
-    String client() {
+    public String client() {
         return request.clientId().isEmpty() ? request.peer() : request.clientId();
     }
 
@@ -67,7 +63,7 @@ public record Occurrence(
     }
 
     /** {@return false for an effect, and for the start of an application} */
-    boolean hasNode() {
+    public boolean hasNode() {
         return !node.isEmpty();
     }
 
@@ -79,35 +75,54 @@ public record Occurrence(
                 .orElseThrow();
     }
 
-    /** {@return a name for the cluster or link: the name of its first node} */
-    String system() {
-        return member.cluster().nodes().get(0).name();
+    /** {@return this occurrence as plain data} */
+    public SeenCall seen() {
+        SeenCall.Target ofNode = member.systemFaults().hasServers() ? SeenCall.Target.SERVER : SeenCall.Target.PEER;
+        return new SeenCall(
+                stepNames(),
+                subjects(),
+                role,
+                side,
+                caller,
+                hasNode() ? ofNode : SeenCall.Target.NO_NODE,
+                member.name(),
+                client(),
+                request.peer(),
+                application().orElse(""),
+                instance.map(Instance::name).orElse(""));
     }
 
-    /** {@return false for a start, and for idle time} */
+    /** {@return whether this side of the request is a step} The message of a server has only one side. A link without servers shows both sides. */
+    public boolean isStep(RequestRole meaning) {
+        return side == FaultType.Side.AFTER
+                ? !request.isUnprepared()
+                : meaning == RequestRole.DELIVERS && member.systemFaults().hasServers();
+    }
+
+    /** {@return false for a start, and for a state between calls} */
     public boolean isWork() {
         return role.isWork();
     }
 
-    /** {@return the idle time of the client that has made this request last} */
-    Occurrence idleTime() {
+    /** {@return a state of the client that has made this request last} */
+    Occurrence in(ClientState state) {
         EdgeRequest none = new EdgeRequest(
-                FaultType.IDLE,
+                state.name(),
                 request.peer(),
                 request.clientId(),
                 request.session(),
                 new TreeSet<>(Set.of(new RequestSubject("a client of", node))),
                 false);
-        return new Occurrence(member, node, none, RequestRole.IDLES, FaultType.Side.BEFORE, instance);
+        return new Occurrence(member, node, none, RequestRole.BETWEEN_CALLS, FaultType.Side.BEFORE, instance);
     }
 
     /** {@return whether a client gets messages of a topic or queue} */
-    boolean isReceipt() {
+    public boolean isReceipt() {
         return role.isReceipt();
     }
 
     /** {@return the subjects that give the moment its name} A fetch of a share group has the name of its topic, as all receipts have. */
-    List<RequestSubject> subjects() {
+    public List<RequestSubject> subjects() {
         return request.subjects().stream()
                 .filter(subject -> subject.kind()
                         .equals((role == RequestRole.RECEIVES
@@ -119,22 +134,23 @@ public record Occurrence(
     }
 
     /** {@return the name of the moment with one subject} */
-    String name(RequestSubject subject) {
+    public String name(RequestSubject subject) {
         return withSubject(subject) + actor(MomentNames::general);
     }
 
     /** {@return the name of the moment with one subject and any client id} */
-    String nameForAnyClient(RequestSubject subject) {
+    public String nameForAnyClient(RequestSubject subject) {
         return instance.isPresent() ? name(subject) : withSubject(subject) + ANY_CLIENT;
     }
 
     /** {@return one of the two names of the moment with this subject, but with the numbers of the subject} */
-    String withNumbers(String name, RequestSubject subject) {
+    public String withNumbers(String name, RequestSubject subject) {
         return withSubject(subject, text -> MomentNames.exact(text, KINDS_OF_DATA.contains(subject.kind())))
                 + name.substring(withSubject(subject).length());
     }
 
-    private String withSubject(RequestSubject subject) {
+    /** {@return the name of the step with one subject} */
+    public String withSubject(RequestSubject subject) {
         return withSubject(subject, MomentNames::general);
     }
 
@@ -144,19 +160,19 @@ public record Occurrence(
     }
 
     /** {@return a name for each subject, without the client} */
-    List<String> stepNames() {
+    public List<String> stepNames() {
         return request.subjects().isEmpty()
                 ? List.of(request.api())
                 : subjects().stream().map(this::withSubject).distinct().toList();
     }
 
     /** {@return the name of the moment with any subject} */
-    String wideName() {
+    public String wideName() {
         return request.api() + actor(MomentNames::general);
     }
 
     /** {@return the name of the moment with any subject and any client id} */
-    String widestName() {
+    public String widestName() {
         return instance.isPresent() ? wideName() : request.api();
     }
 
@@ -165,7 +181,8 @@ public record Occurrence(
         return moment.equals(widestName()) || moment.equals(wideName());
     }
 
-    boolean isOf(String moment) {
+    /** {@return whether a moment with this name stands for this occurrence} */
+    public boolean isOf(String moment) {
         return moment.startsWith(request.api())
                 && (moment.equals(widestName())
                         || isOf(moment, MomentNames::general)
@@ -201,7 +218,8 @@ public record Occurrence(
         return describeWithoutActor() + who().map(name -> " by " + name).orElse("") + " (call " + number + ")";
     }
 
-    String describeWithoutActor() {
+    /** {@return this occurrence in words, without its client and its number} */
+    public String describeWithoutActor() {
         return subjects().stream()
                 .map(subject -> withSubject(subject, MomentNames::readable))
                 .findFirst()
@@ -214,7 +232,7 @@ public record Occurrence(
     }
 
     /** {@return the name of the instance, or else the id of the client} */
-    Optional<String> who() {
+    public Optional<String> who() {
         return instance.map(Instance::name)
                 .or(() -> Optional.of(request.clientId()).filter(id -> !id.isEmpty()));
     }
@@ -222,10 +240,11 @@ public record Occurrence(
     /** {@return the first of these faults with each name, if it can come at this moment} A fault of a system stands before the common fault. */
     Stream<FaultType> suitable(List<FaultType> faultTypes) {
         return faultTypes.stream()
-                .filter(faultType -> faultType.apis().test(request.api())
+                .filter(faultType -> (role == RequestRole.BETWEEN_CALLS
+                                ? faultType.has(FaultType.Trait.NEEDS_NO_REQUEST)
+                                : faultType.apis().test(request.api()))
                         && faultType.requests().test(request)
-                        && (role != RequestRole.STARTS || faultType.has(FaultType.Trait.SUITS_START))
-                        && (role != RequestRole.IDLES || faultType.has(FaultType.Trait.SUITS_IDLE_TIME)))
+                        && (role != RequestRole.STARTS || faultType.has(FaultType.Trait.SUITS_START)))
                 .collect(Collectors.toMap(
                         FaultType::name, faultType -> faultType, (first, next) -> first, LinkedHashMap::new))
                 .values()

@@ -47,11 +47,8 @@ public final class Progress implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence step) {
         boolean isWork = step.isEffect()
-                || step.member()
-                        .adapter()
-                        .traffic()
-                        .showsProgress(step.request().api());
-        if (isWork && StepLog.isStep(step, step.role())) {
+                || step.member().traffic().showsProgress(step.request().api());
+        if (isWork && step.isStep(step.role())) {
             String kind = step.stepNames().get(0);
             if (rule.counts(
                     step,

@@ -12,19 +12,24 @@ import java.util.regex.Pattern;
 public final class PageParts {
 
     /** The name of the facts of the run with which the page compares other runs. */
-    static final String WITHOUT_FAULTS = "without-faults";
+    public static final String WITHOUT_FAULTS = "without-faults";
 
     private static final Pattern STYLE = Pattern.compile("<link rel=\"stylesheet\" href=\"([^\"]+)\">");
     private static final Pattern SCRIPT = Pattern.compile("<script src=\"([^\"]+)\"></script>");
 
     private PageParts() {}
 
-    static void writeFrame(OutputStream out) throws IOException {
+    /** Writes the page with its styles and scripts, and without any facts. */
+    public static void writeFrame(OutputStream out) throws IOException {
         out.write(bytes(inline(inline(resource("page.html"), STYLE, "style"), SCRIPT, "script")));
     }
 
-    /** @param packed as in a {@link Picture}; empty for nothing */
-    static void writeFacts(String name, String packed, OutputStream out) throws IOException {
+    /**
+     * Writes one block of facts.
+     *
+     * @param packed as in a {@link Picture}; empty for nothing
+     */
+    public static void writeFacts(String name, String packed, OutputStream out) throws IOException {
         if (!packed.isEmpty()) {
             out.write(bytes("<script type=\"text/plain\" class=\"" + name + "\">" + packed + "</script>\n"));
         }

@@ -50,7 +50,8 @@ public record Picture(String packed) implements Serializable {
         }
     }
 
-    static String pack(Record facts) {
+    /** {@return facts in the form that the scripts of a page read} */
+    public static String pack(Record facts) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer json =
                 new BufferedWriter(new OutputStreamWriter(new GZIPOutputStream(packed), StandardCharsets.UTF_8))) {

@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.rest;
 
 import java.time.Duration;
 
-/** The faults and the work of one run, as {@link HeldTest} sees them. */
-interface Activity {
+/** The faults and the work of one run. */
+public interface Activity {
 
     /** {@return the time, as {@link System#nanoTime} has it} */
     long nanos();

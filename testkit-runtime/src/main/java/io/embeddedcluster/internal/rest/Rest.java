@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.rest;
 
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Progress;
-import io.embeddedcluster.internal.worker.SkippedTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

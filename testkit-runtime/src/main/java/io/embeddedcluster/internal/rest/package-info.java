@@ -1,4 +1,4 @@
-/** Lets a test judge when its application is at rest. {@code Rest} knows when this is, {@code TestWaits} sees the waits of the test, and {@code HeldTest} prolongs them. Threading: the thread of the test. */
+/** Knows when an application is at rest. Start with {@code Rest}. Threading: the thread of the test. */
 @NullMarked
 package io.embeddedcluster.internal.rest;
 

@@ -7,5 +7,10 @@ public enum Caller {
     MAYBE_TEST,
     /** The call counts as the application's, although its stack does not show this. */
     UNKNOWN,
-    APPLICATION
+    APPLICATION;
+
+    /** {@return whether the test has made the call, or may have made it} */
+    public boolean mayBeTest() {
+        return this == TEST || this == MAYBE_TEST;
+    }
 }

@@ -10,43 +10,35 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The classes and the methods that one class file names. The format is in section 4.4 of the Java Virtual Machine Specification. */
+/** The classes that one class file names. The format is in section 4.4 of the Java Virtual Machine Specification. */
 final class ConstantPool {
     private static final int HEAD_BYTES = 8;
     private static final int TEXT = 1;
     private static final int CLASS = 7;
-    private static final int METHOD = 10;
-    private static final int INTERFACE_METHOD = 11;
-    private static final int NAME_AND_TYPE = 12;
+
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L([\\p{javaJavaIdentifierPart}/]+)[;<]");
 
-    /** A call of a method or of a constructor, or a method reference. */
-    record Call(String owner, String method) {}
-
     private final int[] tags;
-    private final int[] firstIndexes;
-    private final int[] secondIndexes;
+    private final int[] nameIndexes;
+
     private final String[] texts;
 
     private ConstantPool(DataInputStream in) throws IOException {
         in.skipNBytes(HEAD_BYTES);
         int count = in.readUnsignedShort();
         tags = new int[count];
-        firstIndexes = new int[count];
-        secondIndexes = new int[count];
+        nameIndexes = new int[count];
+
         texts = new String[count];
         for (int index = 1; index < count; index++) {
             tags[index] = in.readUnsignedByte();
             switch (tags[index]) {
                 case TEXT -> texts[index] = in.readUTF();
-                case CLASS -> firstIndexes[index] = in.readUnsignedShort();
-                case METHOD, INTERFACE_METHOD, NAME_AND_TYPE -> {
-                    firstIndexes[index] = in.readUnsignedShort();
-                    secondIndexes[index] = in.readUnsignedShort();
-                }
+                case CLASS -> nameIndexes[index] = in.readUnsignedShort();
+
                 case 8, 16, 19, 20 -> in.skipNBytes(2); // String, MethodType, Module, Package
                 case 15 -> in.skipNBytes(3); // MethodHandle
-                case 3, 4, 9, 17, 18 -> in.skipNBytes(4); // Integer, Float, Fieldref, Dynamic, InvokeDynamic
+                case 3, 4, 9, 10, 11, 12, 17, 18 -> in.skipNBytes(4); // numbers, members, Dynamic, InvokeDynamic
                 case 5, 6 -> {
                     in.skipNBytes(8);
                     index++; // A Long or a Double takes two entries.
@@ -83,18 +75,11 @@ final class ConstantPool {
                 .toList();
     }
 
-    List<Call> calls() {
-        return IntStream.concat(indexesOf(METHOD), indexesOf(INTERFACE_METHOD))
-                .mapToObj(index -> new Call(className(firstIndexes[index]), texts[firstIndexes[secondIndexes[index]]]))
-                .filter(call -> !call.owner().startsWith("["))
-                .toList();
-    }
-
     private IntStream indexesOf(int tag) {
         return IntStream.range(0, tags.length).filter(index -> tags[index] == tag);
     }
 
     private String className(int index) {
-        return texts[firstIndexes[index]].replace('/', '.');
+        return texts[nameIndexes[index]].replace('/', '.');
     }
 }

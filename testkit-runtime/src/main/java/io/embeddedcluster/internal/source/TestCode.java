@@ -34,7 +34,7 @@ public final class TestCode {
     private final Project project;
     private final Map<String, Origin> origins;
     private final Set<String> beans;
-    private final ClassFiles files;
+
     private final boolean hasMainSources;
 
     private TestCode(Class<?> test) {
@@ -46,8 +46,8 @@ public final class TestCode {
         this.project = new Project(test);
         this.origins = new ConcurrentHashMap<>();
         this.beans = Set.of();
-        this.files = new ClassFiles(test, this);
-        this.hasMainSources = files.nameMainSources();
+
+        this.hasMainSources = ClassFiles.nameMainSources(test, this);
     }
 
     private TestCode(TestCode code, Set<String> beans, boolean hasOwnSources) {
@@ -55,7 +55,7 @@ public final class TestCode {
         this.classesOfTest = code.classesOfTest;
         this.project = code.project;
         this.origins = code.origins;
-        this.files = code.files;
+
         this.beans = beans;
         this.hasMainSources =
                 code.hasMainSources || hasOwnSources || beans.stream().anyMatch(code::isOfMainSources);
@@ -125,7 +125,7 @@ public final class TestCode {
     }
 
     /** {@return the innermost line of the project, as in {@code Shipping.ship(Shipping.java:18)}; empty for a call of the test} */
-    Optional<String> lineOfApplication(List<StackTraceElement> stack) {
+    public Optional<String> lineOfApplication(List<StackTraceElement> stack) {
         return stack.stream()
                 .filter(frame -> originOf(frame.getClassName()) != Origin.LIBRARY)
                 .findFirst()
@@ -144,15 +144,6 @@ public final class TestCode {
         return stack.stream()
                 .takeWhile(frame -> originOf(frame.getClassName()) == Origin.LIBRARY)
                 .anyMatch(isCalled);
-    }
-
-    /**
-     * Returns false only if each message must pass through the main sources.
-     *
-     * @param clientPackages the beginnings of the names of the classes of all clients
-     */
-    public boolean maySend(List<String> clientPackages) {
-        return files.maySend(clientPackages);
     }
 
     Origin originOf(String className) {

@@ -68,16 +68,6 @@ public final class TestStack {
                 .map(thread -> List.of(thread.getStackTrace()));
     }
 
-    /** {@return the present line of the test method} */
-    public Optional<StackTraceElement> line() {
-        return testMethod(test.getStackTrace());
-    }
-
-    /** {@return whether the thread waits for a time or for another thread} */
-    public boolean waits() {
-        return EnumSet.of(Thread.State.WAITING, Thread.State.TIMED_WAITING).contains(test.getState());
-    }
-
     /** {@return whether the test method itself calls a class of these packages at present} */
     public boolean callsDirectly(List<String> packages) {
         return ownFrames(test.getStackTrace()).stream().skip(1).limit(1).anyMatch(frame -> isIn(packages, frame));

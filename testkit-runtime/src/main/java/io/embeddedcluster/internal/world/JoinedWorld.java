@@ -144,12 +144,12 @@ public final class JoinedWorld implements World {
     /** From now on, the findings and the messages that a member has from earlier tests do not count. */
     public void forgetEarlierTests(ClusterParts member) {
         member.engine().forgetEarlierTests();
-        earlierMessages.put(member, member.adapter().messageCounts());
+        earlierMessages.put(member, member.data().messageCounts());
     }
 
     /** {@return the counts of the topics and queues of a member, without the messages of earlier tests} */
     public Map<String, MessageCounts> messageCounts(ClusterParts member) {
-        Map<String, MessageCounts> counts = new LinkedHashMap<>(member.adapter().messageCounts());
+        Map<String, MessageCounts> counts = new LinkedHashMap<>(member.data().messageCounts());
         earlierMessages
                 .getOrDefault(member, Map.of())
                 .forEach((name, earlier) -> counts.computeIfPresent(name, (same, now) -> now.without(earlier)));

@@ -170,7 +170,7 @@ public final class WorldTimeline implements Timeline, Journal {
     public Optional<Map<String, List<String>>> storedValues() {
         Map<String, List<String>> all = new TreeMap<>();
         for (ClusterParts member : members.get()) {
-            Optional<Map<String, List<String>>> places = member.adapter().values();
+            Optional<Map<String, List<String>>> places = member.data().values();
             if (places.isEmpty()) {
                 return places;
             }

@@ -1,18 +1,30 @@
 package io.embeddedcluster.world.junit;
 
-import io.embeddedcluster.internal.junit.ExploreTemplate;
-import java.lang.reflect.Method;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.junit.FaultTemplate;
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import java.util.List;
-import java.util.jar.Attributes;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs an {@link ExploreTest}. */
-final class ExploreRuns extends ExploreTemplate {
+final class ExploreRuns implements FaultTemplate {
 
     @Override
-    protected Attributes attributes(Method test) {
-        ExploreTest explore =
-                AnnotationSupport.findAnnotation(test, ExploreTest.class).orElseThrow();
-        return new Attributes(explore.seconds(), explore.seed(), List.of(explore.except()), List.of(explore.also()));
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        TestAnnotations.requireOne(context.getRequiredTestMethod());
+        return true;
+    }
+
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        ExploreTest explore = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), ExploreTest.class)
+                .orElseThrow();
+        return JunitExplorer.invocations(
+                context,
+                new JunitExplorer.Attributes(
+                        explore.seconds(), explore.seed(), List.of(explore.except()), List.of(explore.also())));
     }
 }

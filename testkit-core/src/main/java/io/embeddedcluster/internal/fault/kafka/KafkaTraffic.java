@@ -26,8 +26,6 @@ public final class KafkaTraffic extends SystemTraffic {
                                     "PRODUCE",
                                     "topic")
                             .as(Kind.RESULT),
-                    Call.of("org.apache.kafka.clients.producer.KafkaProducer.waitOnMetadata", "METADATA")
-                            .as(Kind.PREPARING),
                     Call.of("org.apache.kafka.clients.consumer.KafkaConsumer.poll", "FETCH", "clientId", "getClientId"),
                     Call.of("org.apache.kafka.clients.consumer.KafkaShareConsumer.poll", "SHARE_FETCH", "clientId")),
             Set.of(

@@ -32,11 +32,10 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                                 "expire-session-before",
                                 4,
                                 expired,
-                                FaultType.anyOf(FaultType.IDLE)
-                                        .or(KafkaTraffic.ZNODE_WRITES::contains)
-                                        .or(KafkaTraffic.ZNODE_READS::contains))
+                                api -> KafkaTraffic.ZNODE_WRITES.contains(api)
+                                        || KafkaTraffic.ZNODE_READS.contains(api))
                         .onlyAt(request -> request.session() != 0)
-                        .with(FaultType.Trait.SUITS_IDLE_TIME)
+                        .with(FaultType.Trait.NEEDS_NO_REQUEST)
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))));
         if (!hasBrokers) {

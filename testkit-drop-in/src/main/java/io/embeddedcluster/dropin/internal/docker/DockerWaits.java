@@ -1,6 +1,6 @@
 package io.embeddedcluster.dropin.internal.docker;
 
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;

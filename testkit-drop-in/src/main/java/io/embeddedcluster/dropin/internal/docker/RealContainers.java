@@ -7,7 +7,7 @@ import com.github.dockerjava.transport.DockerHttpClient.Response;
 import com.google.gson.JsonElement;
 import io.embeddedcluster.dropin.internal.image.ImageName;
 import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.internal.worker.WorkerProperties;
+import io.embeddedcluster.internal.bridge.Bridge;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class RealContainers {
     void offerToWorkers(ImageName broker) {
         if (Settings.linksAllBrokers()) {
             neighbours.hasMoved(broker);
-            WorkerProperties.differBy(neighbours::settingOfWorkers);
+            Bridge.lasting().giveWorkers(neighbours::settingOfWorkers);
         }
     }
 

@@ -11,10 +11,10 @@ import io.embeddedcluster.dropin.internal.served.ForwardedPort;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.live.HostPort;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.world.RunningCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -179,7 +179,7 @@ final class ServedContainer implements Surroundings {
 
     /** One container cannot renew a cluster of several containers. */
     private void register(RunningCluster cluster) {
-        Runnable endOfRenewals = UndeclaredRun.allowRenewal(cluster, this::renew);
+        Runnable endOfRenewals = Bridge.lasting().allowRenewal(cluster, this::renew);
         whenRemoved.addAll(List.of(add(cluster), endOfRenewals));
         if (servers().isShared()) {
             endOfRenewals.run();
@@ -258,7 +258,7 @@ final class ServedContainer implements Surroundings {
         boolean isObserved = !servers().isShared()
                 && servers()
                         .cluster()
-                        .flatMap(cluster -> UndeclaredRun.current()
+                        .flatMap(cluster -> Bridge.undeclaredRun()
                                 .filter(run ->
                                         run.keepsOpen(ClusterParts.of(cluster).engine())))
                         .isPresent();

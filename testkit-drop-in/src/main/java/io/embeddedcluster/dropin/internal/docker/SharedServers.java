@@ -1,7 +1,7 @@
 package io.embeddedcluster.dropin.internal.docker;
 
 import io.embeddedcluster.dropin.internal.served.Settings;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
+import io.embeddedcluster.internal.bridge.Bridge;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -21,9 +21,8 @@ final class SharedServers extends ClassLoader {
     /** {@return a strategy whose clusters the switch sees; empty if the test or the switch can use the clusters of this copy} */
     static Optional<DockerClientProviderStrategy> strategy() {
         try {
-            boolean isCopy = !getSystemClassLoader()
-                    .loadClass(UndeclaredRun.class.getName())
-                    .equals(UndeclaredRun.class);
+            boolean isCopy =
+                    !getSystemClassLoader().loadClass(Bridge.class.getName()).equals(Bridge.class);
             return isCopy && (isOfDevServices() || Settings.isSwitchOn())
                     ? Optional.of(new SharedServers()
                             .loadClass(DropInStrategy.class.getName())

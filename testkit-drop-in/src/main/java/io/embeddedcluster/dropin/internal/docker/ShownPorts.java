@@ -10,7 +10,7 @@ import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.OwnPorts;
 import io.embeddedcluster.internal.host.live.Relay;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import io.embeddedcluster.world.RunningCluster;

@@ -2,9 +2,9 @@ package io.embeddedcluster.dropin.internal.docker;
 
 import static io.embeddedcluster.dropin.internal.docker.ContainerFields.annotation;
 
-import io.embeddedcluster.internal.explore.trial.Causes;
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.engine.Causes;
 import io.embeddedcluster.internal.junit.StoredResource;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class SkipWithoutDocker {
 
     /** Only its start shows all of a container. Testcontainers takes a running container over, and repeats a start that has failed for another reason. */
     private static void startEarly(ContainerFields fields) {
-        if (UndeclaredRun.current().isEmpty()
+        if (Bridge.undeclaredRun().isEmpty()
                 && fields.classes().stream()
                         .anyMatch(type -> annotation(type, "Testcontainers").isPresent())) {
             fields.dropIgnoredWaits();

@@ -7,8 +7,8 @@ import io.embeddedcluster.dropin.internal.command.RedisCli;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.WrongInputException;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
 import io.embeddedcluster.world.RunningCluster;
@@ -52,7 +52,7 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
         // The default of an image says nothing about production, so an exploration must not blame its losses on the
         // application.
         boolean isExplored = configs.getOrDefault("save", "").isEmpty()
-                && (Settings.isSwitchOn() || UndeclaredRun.current().isPresent());
+                && (Settings.isSwitchOn() || Bridge.undeclaredRun().isPresent());
         if (lacksFile && !isExplored) {
             builder.config(RedisConfigs.APPEND_ONLY, "no").config("save", SAVE_POINTS);
         }

@@ -1,9 +1,9 @@
 package io.embeddedcluster.dropin.internal.served;
 
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.journal.Log;
-import io.embeddedcluster.internal.store.FixedPorts;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ public final class ForwardedPort implements AutoCloseable {
             relay.close();
             throw isTaken;
         }
-        removal = port == 0 ? () -> {} : FixedPorts.add(this::lend);
+        removal = port == 0 ? () -> {} : Bridge.lasting().addFixedPort(this::lend);
     }
 
     /** Later tests can still need their connections. */

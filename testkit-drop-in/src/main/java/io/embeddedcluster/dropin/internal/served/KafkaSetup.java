@@ -3,10 +3,10 @@ package io.embeddedcluster.dropin.internal.served;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.InvalidConfigException;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.host.live.HostPort;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import java.util.LinkedHashMap;
@@ -142,7 +142,7 @@ public record KafkaSetup(Map<String, String> configs) {
             OF_REPLICATION.forEach(
                     name -> builder.brokerConfig(name, Integer.toString(Math.min(MOST_REPLICAS, brokerCount))));
         }
-        if (UndeclaredRun.current().isPresent()) {
+        if (Bridge.undeclaredRun().isPresent()) {
             // The broker of a test says nothing about min.insync.replicas in production, so a loss of power must not be
             // blamed on the application.
             builder.brokerConfig("log.flush.interval.messages", "1");

@@ -1,8 +1,9 @@
 package io.embeddedcluster.dropin.internal.served;
 
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.bridge.CollectingRun;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
@@ -48,7 +49,7 @@ public final class Served {
 
     /** Prints one line, except in the many runs of an exploration. */
     public static void announce(String line) {
-        if (UndeclaredRun.current().isEmpty()) {
+        if (Bridge.undeclaredRun().isEmpty()) {
             System.out.println("testkit-drop-in: " + line); // many tests have no logger
         }
     }
@@ -62,11 +63,11 @@ public final class Served {
     public static Runnable add(Object key, RunningCluster cluster) {
         Map.Entry<Object, RunningCluster> entry = Map.entry(key, cluster);
         ALL.addFirst(entry);
-        UndeclaredRun.current().ifPresent(Served::explain);
+        Bridge.undeclaredRun().ifPresent(Served::explain);
         return () -> ALL.remove(entry);
     }
 
-    private static void explain(UndeclaredRun run) {
+    private static void explain(CollectingRun run) {
         run.getWorldBy("DropIn.world()", "io.embeddedcluster.dropin.DropIn");
         Settings.neededByOrdinaryTest().ifPresent(run::needSetting);
         ALL.forEach(entry ->
@@ -172,10 +173,10 @@ public final class Served {
     public static void testBegins(boolean declaresCluster) {
         Loans loans = new Loans();
         LOANS.set(loans);
-        if (declaresCluster || UndeclaredRun.current().isPresent()) {
+        if (declaresCluster || Bridge.undeclaredRun().isPresent()) {
             loans.keepDatabases();
         }
-        UndeclaredRun.current()
+        Bridge.undeclaredRun()
                 .filter(run -> !ALL.isEmpty() || run.hasOnlyDatabases())
                 .ifPresent(Served::explain);
     }

@@ -1,7 +1,8 @@
 package io.embeddedcluster.dropin.internal.served;
 
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.bridge.CollectingRun;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
-import io.embeddedcluster.internal.junit.UndeclaredRun;
 import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.Collection;
 import java.util.List;
@@ -114,8 +115,8 @@ public final class Settings {
 
     /** {@return the seed for a new cluster; 0 for any seed} */
     public static long seed() {
-        return UndeclaredRun.current()
-                .map(UndeclaredRun::seed)
+        return Bridge.undeclaredRun()
+                .map(CollectingRun::seed)
                 .filter(seed -> seed != 0)
                 .orElseGet(() -> number("embeddedcluster.seed").orElse(0L));
     }
@@ -123,7 +124,7 @@ public final class Settings {
     /** {@return how many Kafka brokers stand for one broker} An exploration needs three, so that leaders can fail. */
     public static int brokersForOne() {
         return number(BROKERS).map(Math::toIntExact).orElseGet(() -> {
-            Optional<UndeclaredRun> explored = UndeclaredRun.current().filter(run -> !run.keepsClusters());
+            Optional<CollectingRun> explored = Bridge.undeclaredRun().filter(run -> !run.keepsClusters());
             explored.ifPresent(run -> run.needSetting(BROKERS + "=" + EXPLORED_BROKERS));
             return explored.isPresent() ? EXPLORED_BROKERS : 1;
         });

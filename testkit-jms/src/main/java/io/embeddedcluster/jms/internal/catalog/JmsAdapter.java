@@ -15,12 +15,12 @@ import io.embeddedcluster.jms.internal.check.MessageLedger;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
 import io.embeddedcluster.jms.internal.wire.AdvertisedPorts;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -98,18 +98,17 @@ final class JmsAdapter extends SystemAdapter {
                 .distinct();
     }
 
-    /** A subscription that is not durable loses its messages whatever their producers ask for. */
     @Override
-    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+    public List<Predicate<EdgeRequest>> sendersOfUnsafeLosses() {
         Map<String, Boolean> areDurable = queues().entrySet().stream()
                 .collect(Collectors.toMap(
                         queue -> queue.getKey().destination(),
                         queue -> queue.getValue().isDurable(),
                         Boolean::logicalAnd));
         return losses().filter(loss -> areDurable.getOrDefault(loss.subject(), false))
-                .anyMatch(loss -> excused.stream()
-                        .noneMatch(send -> send.clientId().equals(loss.client())
-                                || send.peer().endsWith(loss.client())));
+                .<Predicate<EdgeRequest>>map(loss -> send ->
+                        send.clientId().equals(loss.client()) || send.peer().endsWith(loss.client()))
+                .toList();
     }
 
     private Stream<Finding> losses() {

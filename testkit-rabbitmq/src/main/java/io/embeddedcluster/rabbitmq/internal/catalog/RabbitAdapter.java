@@ -10,11 +10,11 @@ import io.embeddedcluster.internal.queue.Mishap;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The faults of the nodes of RabbitMQ, and the state of their clients. */
@@ -73,16 +73,16 @@ final class RabbitAdapter extends SystemAdapter {
 
     /** A queue that is not durable loses its messages whatever their publishers ask for. */
     @Override
-    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+    public List<Predicate<EdgeRequest>> sendersOfUnsafeLosses() {
         List<String> durable = engine.reader().queues().stream()
                 .filter(QueueDefinition::isDurable)
                 .map(queue -> queue.name().label())
                 .toList();
         return clues.findings(Mishap.LOST.finding())
                 .filter(loss -> durable.contains(loss.subject()))
-                .anyMatch(loss -> excused.stream()
-                        .noneMatch(send -> send.clientId().equals(loss.client())
-                                || send.peer().endsWith(" " + loss.client())));
+                .<Predicate<EdgeRequest>>map(loss -> send ->
+                        send.clientId().equals(loss.client()) || send.peer().endsWith(" " + loss.client()))
+                .toList();
     }
 
     @Override

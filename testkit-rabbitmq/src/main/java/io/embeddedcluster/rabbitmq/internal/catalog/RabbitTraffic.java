@@ -2,7 +2,6 @@ package io.embeddedcluster.rabbitmq.internal.catalog;
 
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
-import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -18,9 +17,7 @@ public final class RabbitTraffic extends SystemTraffic {
             List.of(
                     Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicPublish", "PUBLISH", 2),
                     Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicGet", "GET", 1),
-                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicConsume", EdgeRequest.MESSAGE, 1),
-                    Call.of("com.rabbitmq.client.impl.ChannelN.open", "CHANNEL_OPEN")
-                            .as(Kind.PREPARING)),
+                    Call.withTexts("com.rabbitmq.client.impl.ChannelN.basicConsume", EdgeRequest.MESSAGE, 1)),
             Set.of(
                     "com.rabbitmq.client.impl.ChannelN.basicGet",
                     "com.rabbitmq.client.impl.ConsumerWorkService$WorkPoolRunnable.run",

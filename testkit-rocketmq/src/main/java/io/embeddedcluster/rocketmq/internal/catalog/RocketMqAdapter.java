@@ -13,11 +13,11 @@ import io.embeddedcluster.rocketmq.internal.check.MessageLedger;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.node.NameServerNode;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The addresses, the faults and the state of a RocketMQ cluster. */
@@ -95,9 +95,10 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     @Override
-    public boolean hasLostUnsafeMessage(Collection<EdgeRequest> excused) {
+    public List<Predicate<EdgeRequest>> sendersOfUnsafeLosses() {
         return findings(MessageLedger.LOST)
-                .anyMatch(loss -> excused.stream().noneMatch(send -> send.peer().endsWith(" " + loss.client())));
+                .<Predicate<EdgeRequest>>map(loss -> send -> send.peer().endsWith(" " + loss.client()))
+                .toList();
     }
 
     private Stream<Finding> findings(String name) {

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import io.embeddedcluster.internal.explore.state.Difference.Harm;
+import io.embeddedcluster.internal.explore.judge.Difference.Harm;
 import java.util.Locale;
 
 /** The harm of a bug. A run has the first kind that fits, so that an accepted duplicate hides no loss. */
@@ -12,13 +12,13 @@ public enum FindKind {
     WRONG;
 
     /** {@return the kind of a failed run} */
-    public static FindKind of(RunRecord run) {
-        if (run.ending() == RunRecord.Ending.CRASHED) {
+    public static FindKind of(Evidence run) {
+        if (run.ending() == Evidence.Ending.CRASHED) {
             return CRASHED;
         }
         // A test that fails at a duplicate does not confirm the messages that it has read.
         boolean isOnlyDoubled =
-                run.has(Harm.DOUBLED) && !run.hasWorkLeft() && run.ending() != RunRecord.Ending.WAIT_RAN_OUT;
+                run.has(Harm.DOUBLED) && !run.hasWorkLeft() && run.ending() != Evidence.Ending.WAIT_RAN_OUT;
         if (run.has(Harm.STUCK) && !isOnlyDoubled) {
             return STUCK;
         }

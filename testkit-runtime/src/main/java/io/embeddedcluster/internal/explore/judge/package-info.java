@@ -1,6 +1,6 @@
 /**
- * Decides what the runs of a case have shown. Start with {@link io.embeddedcluster.internal.explore.judge.Judge}. No class here reads a clock, an exception or a
- * cluster. Threading: all types are immutable.
+ * Draws each conclusion from the record of a run. {@code Evidence} has the conclusions, and {@code Judge} the rules for a find. No class here
+ * reads a clock, an exception or a cluster. Threading: all types are immutable.
  */
 @NullMarked
 package io.embeddedcluster.internal.explore.judge;

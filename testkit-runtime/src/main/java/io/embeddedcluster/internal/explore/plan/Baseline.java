@@ -1,8 +1,10 @@
 package io.embeddedcluster.internal.explore.plan;
 
-import io.embeddedcluster.internal.explore.state.State;
-import io.embeddedcluster.internal.moment.MomentCounts;
-import io.embeddedcluster.internal.rest.Hold;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.Traces;
+import io.embeddedcluster.internal.explore.record.Work;
+import io.embeddedcluster.internal.explore.run.hold.Hold;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;

@@ -1,19 +1,21 @@
 package io.embeddedcluster.internal.explore.plan;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.explore.state.UsualState;
-import io.embeddedcluster.internal.moment.MomentCounts;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import io.embeddedcluster.internal.explore.record.Usual;
+import io.embeddedcluster.internal.explore.record.Work;
+import io.embeddedcluster.internal.explore.run.hold.Hold;
 import io.embeddedcluster.internal.moment.Occurrence;
-import io.embeddedcluster.internal.rest.Hold;
+import io.embeddedcluster.internal.moment.Progress;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The two runs without faults from which an exploration plans, and the hold that the test bears. */
@@ -51,52 +53,36 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
                 || shared.stream().anyMatch(moment -> occurrence.hasWideName(moment.name()));
     }
 
-    /** {@return the states of both runs} */
-    public UsualState usualState() {
-        return new UsualState(both().flatMap(run -> run.states().stream()).toList());
+    /** {@return what both runs have observed} */
+    public Usual usual() {
+        List<Set<String>> backgrounds =
+                both().flatMap(run -> Stream.ofNullable(run.background())).toList();
+        return new Usual(
+                both().map(run -> new Work(run.atRest().counts(), run.atEnd().due()))
+                        .toList(),
+                backgrounds.isEmpty() ? null : union(backgrounds.stream()),
+                union(both().map(run -> run.traces().findings().keySet())),
+                least(run -> run.traces().givenUpCount()),
+                both().flatMap(run -> run.states().stream()).distinct().toList(),
+                Collections.min(List.of(first.longestGap(), second.longestGap())),
+                first.counts().ownCalls(),
+                first.counts().inputCount(),
+                hold.lineAfterLoops());
     }
 
-    /** {@return the kinds of work of which a run has done less, in the order of a run without faults} */
-    public List<String> missingWork(Work work) {
-        return missingWork(work, LongUnaryOperator.identity());
-    }
-
-    /** {@return the same, if only a share of each number is due} */
-    public List<String> missingWork(Work work, LongUnaryOperator share) {
-        return second.atEnd().due().keySet().stream()
-                .filter(kind -> !isBackground(kind) && work.count(kind) < share.applyAsLong(dueCount(kind)))
-                .toList();
-    }
-
-    /** A number counts only if both runs agree on it. */
-    private long dueCount(String kind) {
-        ToLongFunction<Baseline> due = run -> run.atEnd().due().getOrDefault(kind, 0);
-        return least(due) == most(due) ? least(due) : Math.min(1, least(due));
-    }
-
-    /** {@return the findings of a run that no run without faults has, each with its story} */
-    public Map<String, String> newFindings(Traces traces) {
-        Map<String, String> findings = new LinkedHashMap<>(traces.findings());
-        both().forEach(run ->
-                findings.keySet().removeAll(run.traces().findings().keySet()));
-        return findings;
+    private static Set<String> union(Stream<Set<String>> sets) {
+        return sets.flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** An application can do all its work again after a fault. If its heartbeats are not known, each further write can be a heartbeat. */
-    public boolean isProgress(Occurrence step, String kind, int number) {
-        long usual = most(run -> run.atRest().count(kind));
-        boolean mayRepeat = knowsBackground() || step.isEffect() || step.role().isReceipt();
-        return !isBackground(kind) && number <= (mayRepeat ? 2 * usual + SPARE_STEPS : usual);
-    }
-
-    /** A slow start of one run must not count. */
-    public Duration usualGap() {
-        return Collections.min(List.of(first.longestGap(), second.longestGap()));
-    }
-
-    /** {@return the higher number of the two runs} */
-    public long most(ToLongFunction<Baseline> number) {
-        return Math.max(number.applyAsLong(first), number.applyAsLong(second));
+    public Progress.Rule progressRule() {
+        Usual usual = usual();
+        return (step, kind, number) -> {
+            int count = usual.countsOf(kind).getMax();
+            boolean mayRepeat =
+                    usual.background() != null || step.isEffect() || step.role().isReceipt();
+            return !usual.isBackground(kind) && number <= (mayRepeat ? 2L * count + SPARE_STEPS : count);
+        };
     }
 
     /** {@return the lower number of the two runs} */
@@ -109,23 +95,13 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
         return Stream.of(first, second);
     }
 
-    /** {@return whether an idle application adds to this kind of step, topic or queue} */
-    public boolean isBackground(String name) {
-        return both().map(Baseline::background).anyMatch(names -> names != null && names.contains(name));
-    }
-
-    boolean knowsBackground() {
-        return both().anyMatch(run -> run.background() != null);
-    }
-
     /** {@return the kinds of faults that the test gives no chance, each with its reason} */
-    public List<String> untriedKinds(boolean skipsTime) {
+    public List<String> untriedKinds(Timing timing) {
         return Stream.of(
                         Stream.of("kills and pauses of the application, because " + second.withoutKills())
                                 .filter(any -> !second.withoutKills().isEmpty()),
                         second.untriedLinks().stream().filter(first.untriedLinks()::contains),
-                        Stream.of("long faults and faults at a start, because the cases run in real time")
-                                .filter(any -> !skipsTime))
+                        timing.untriedKinds().stream())
                 .flatMap(some -> some)
                 .toList();
     }

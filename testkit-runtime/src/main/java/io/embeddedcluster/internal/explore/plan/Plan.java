@@ -2,10 +2,12 @@ package io.embeddedcluster.internal.explore.plan;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounter;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Moment;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Option;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.ClientState;
 import io.embeddedcluster.internal.moment.LateRequest;
-import io.embeddedcluster.internal.moment.MomentCounts.Moment;
-import io.embeddedcluster.internal.moment.MomentCounts.Option;
 import io.embeddedcluster.internal.moment.MomentNames;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,12 +40,19 @@ public record Plan(List<Case> cases, List<Case> further) {
 
     private record Ranked(int rank, Case planned, boolean isFurther) {}
 
+    private static void requireFewSteps(long stepCount) {
+        if (stepCount > MomentCounter.MOST_STEPS) {
+            throw new PlanException("the test has " + stepCount + " requests and effects (expected: at most "
+                    + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
+        }
+    }
+
     /**
      * Refuses an instance that a kill or a pause would not cut off. Its clients would go on to take messages and to commit them, but its effects would stop.
      *
      * @throws PlanException if both runs without faults show such an instance
      */
-    public static void requireOwnAddresses(Baselines baselines) {
+    private static void requireOwnAddresses(Baselines baselines) {
         List<String> findings = baselines.second().counts().wrongAddresses();
         if (!findings.isEmpty() && !baselines.first().counts().wrongAddresses().isEmpty()) {
             throw new PlanException(
@@ -56,14 +65,14 @@ public record Plan(List<Case> cases, List<Case> further) {
     /**
      * Plans the cases.
      *
-     * @param skipsTime otherwise the plan has no long faults and no faults at a start, because the waits of the test would end during them
      * @throws PlanException if there is no case, or if a name in {@code except} fits no fault and no moment of the test
      */
-    public static Plan of(Baselines baselines, List<String> except, boolean skipsTime) {
+    public static Plan of(Baselines baselines, List<String> except, Timing timing) {
+        requireFewSteps(baselines.first().counts().stepCount());
+        requireOwnAddresses(baselines);
         List<Moment> moments = baselines.moments();
-        boolean startsEarly = skipsTime
-                && baselines.momentsOfSetUp().stream()
-                        .anyMatch(moment -> !moment.name().equals(FaultType.START));
+        boolean startsEarly = timing.plannedInSetUp(baselines.momentsOfSetUp()).stream()
+                .anyMatch(moment -> !moment.name().equals(FaultType.START));
         if (!startsEarly
                 && moments.stream()
                         .filter(moment -> moment.role().isWork())
@@ -76,8 +85,8 @@ public record Plan(List<Case> cases, List<Case> further) {
         Plan whole = of(moments, baselines.momentsOfSetUp());
         List<Case> known = Stream.concat(whole.all(), spared(moments).stream()).toList();
         for (String name : except) {
-            // Idle times, early starts and the end of the last step come only in some explorations of a test.
-            boolean isOptional = FaultType.IDLE.contains(name)
+            // States of clients, early starts and the end of the last step come only in some explorations of a test.
+            boolean isOptional = ClientState.anyHasInName(name)
                     || FaultType.START.contains(name)
                     || baselines.both().anyMatch(run -> run.counts().mentions(name));
             if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
@@ -87,7 +96,7 @@ public record Plan(List<Case> cases, List<Case> further) {
             }
         }
         boolean hasOneClient = baselines.both().allMatch(Baseline::hasOneClient);
-        return of(planned(moments, skipsTime), skipsTime ? planned(baselines.momentsOfSetUp(), true) : List.of())
+        return of(timing.planned(moments), timing.plannedInSetUp(baselines.momentsOfSetUp()))
                 .postpone(planned -> hasOneClient && planned.faults().equals(LateRequest.NAME));
     }
 
@@ -97,14 +106,6 @@ public record Plan(List<Case> cases, List<Case> further) {
                 only(cannotAct.negate()).cases(),
                 Stream.concat(further.stream(), cases.stream().filter(cannotAct))
                         .toList());
-    }
-
-    /** {@return the moments and faults that a plan with or without skipped time has} */
-    public static List<Moment> planned(List<Moment> moments, boolean skipsTime) {
-        return moments.stream()
-                .filter(moment -> skipsTime || moment.role() != RequestRole.STARTS)
-                .map(moment -> moment.only(faultType -> faultType.isPlanned(skipsTime)))
-                .toList();
     }
 
     private static Plan of(List<Moment> moments, List<Moment> ofSetUp) {
@@ -156,7 +157,11 @@ public record Plan(List<Case> cases, List<Case> further) {
     }
 
     /** {@return one case for each fault that the exploration leaves out, because it may hit the input of the test} */
-    public static List<Case> spared(List<Moment> moments) {
+    public static List<Case> spared(Baselines baselines, Timing timing) {
+        return spared(timing.planned(baselines.moments()));
+    }
+
+    private static List<Case> spared(List<Moment> moments) {
         return moments.stream()
                 .flatMap(moment -> moment.faultTypes().stream()
                         .filter(faultType -> isSpared(moment, faultType))
@@ -187,7 +192,7 @@ public record Plan(List<Case> cases, List<Case> further) {
 
     private static Ranked single(Moment moment, Option faultType, int call, String position) {
         int rank = faultType.rank()
-                + (moment.role() == RequestRole.READS || moment.role() == RequestRole.IDLES ? RANK_OF_READS : 0)
+                + (moment.role() == RequestRole.READS || moment.role() == RequestRole.BETWEEN_CALLS ? RANK_OF_READS : 0)
                 + (position.equals(Case.OTHER) && !moment.unusualCalls().contains(call) ? RANK_OF_USUAL_CALL : 0)
                 + rankOf(faultType, call, position);
         return new Ranked(

@@ -1,4 +1,4 @@
-/** Keeps what the runs without faults have shown, and plans the cases from it. Start with {@code Plan}. Threading: no object changes after its creation. */
+/** Plans the cases from the runs without faults. Start with {@code Plan}. */
 @NullMarked
 package io.embeddedcluster.internal.explore.plan;
 

@@ -2,11 +2,10 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.InstanceFailure;
-import io.embeddedcluster.internal.explore.judge.RunRecord;
-import io.embeddedcluster.internal.explore.trial.Thrown;
+import io.embeddedcluster.internal.explore.record.FailureRecord;
+import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
-import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -37,22 +36,10 @@ record ArmedFaults(List<ArmedFault> all, List<Fault> handles) {
     }
 
     /** {@return as {@link RunReport#line}} A fault before all calls gets the line of the first call. */
-    Optional<CallLine> lastLine(Moments moments) {
+    Optional<CallLine> lastLine(RequestCallers callers) {
         return hits().stream()
                 .reduce((earlier, later) -> later)
-                .flatMap(hit -> hit.line().or(moments::firstCallLine));
-    }
-
-    RunRecord.Faults state() {
-        if (fired().size() < all.size()) {
-            return fired().isEmpty() ? RunRecord.Faults.NONE_CAME : RunRecord.Faults.ONLY_SOME_CAME;
-        }
-        if (!all.stream().allMatch(ArmedFault::hadTarget)) {
-            return RunRecord.Faults.HAD_NO_TARGET;
-        }
-        return all.stream().anyMatch(ArmedFault::wasCutShort)
-                ? RunRecord.Faults.STILL_LASTED
-                : RunRecord.Faults.WERE_UNDONE;
+                .flatMap(hit -> Optional.ofNullable(hit.line()).or(callers::firstLine));
     }
 
     /** {@return the failure of a fault; if a single fault cannot start an instance again, the application is to blame} */
@@ -68,7 +55,7 @@ record ArmedFaults(List<ArmedFault> all, List<Fault> handles) {
             Throwable failure = Objects.requireNonNullElse(problem.getCause(), problem);
             return Optional.of(
                     failure instanceof InstanceFailure && all.size() == 1
-                            ? Thrown.now(RunRecord.Ending.CRASHED, failure)
+                            ? Thrown.now(FailureRecord.Origin.APPLICATION, failure)
                             : Thrown.withoutResult(failure));
         }
     }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.run;
 
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

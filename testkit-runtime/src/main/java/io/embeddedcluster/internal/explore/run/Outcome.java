@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.explore.judge.Judge;
-import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Baseline;
+import io.embeddedcluster.internal.explore.run.hold.Hold;
+import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.report.Picture;
-import io.embeddedcluster.internal.rest.Hold;
-import io.embeddedcluster.internal.store.SeenStores;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** How a run has ended. It is immutable, and a worker sends it to the test's JVM. */
 public final class Outcome implements Serializable {
     private static final long serialVersionUID = 1L;
+    private static final int MOST_CHARS_IN_BRACKETS = 200;
 
     /** The kinds of ends. */
-    public enum Ending {
+    public enum Kind {
         NOT_BEGUN,
         PASSED,
         FAILED,
@@ -33,12 +35,12 @@ public final class Outcome implements Serializable {
     }
 
     /** The outcome of a run that has not taken place. */
-    public static final Outcome NOT_BEGUN = of(Ending.NOT_BEGUN, "");
+    public static final Outcome NOT_BEGUN = of(Kind.NOT_BEGUN, "");
 
     /** The outcome of a run whose setup has failed after a fault. */
-    static final Outcome START_FAILED = of(Ending.START_FAILED, "");
+    static final Outcome START_FAILED = of(Kind.START_FAILED, "");
 
-    private final Ending ending;
+    private final Kind kind;
     private final String text;
 
     /** A {@link Baseline}, a {@link Hold} or a {@link RunReport}, if the run has a result. */
@@ -52,7 +54,7 @@ public final class Outcome implements Serializable {
     private final List<String> remarksOnCode;
 
     private Outcome(
-            Ending ending,
+            Kind kind,
             String text,
             @Nullable Serializable result,
             Picture page,
@@ -60,7 +62,7 @@ public final class Outcome implements Serializable {
             SeenStores stores,
             boolean hasCleanupFailed,
             List<String> remarksOnCode) {
-        this.ending = ending;
+        this.kind = kind;
         this.text = text;
         this.result = result;
         this.page = page;
@@ -70,21 +72,21 @@ public final class Outcome implements Serializable {
         this.remarksOnCode = remarksOnCode;
     }
 
-    private static Outcome of(Ending ending, String text) {
-        return of(ending, text, null);
+    private static Outcome of(Kind kind, String text) {
+        return of(kind, text, null);
     }
 
-    private static Outcome of(Ending ending, String text, @Nullable Serializable result) {
-        return new Outcome(ending, text, result, Picture.NONE, null, SeenStores.UNKNOWN, false, List.of());
+    private static Outcome of(Kind kind, String text, @Nullable Serializable result) {
+        return new Outcome(kind, text, result, Picture.NONE, null, SeenStores.UNKNOWN, false, List.of());
     }
 
     static Outcome withoutResult(String text) {
-        return of(Ending.FAILED, text);
+        return of(Kind.FAILED, text);
     }
 
     /** @param text of the failure, or empty */
     static Outcome withFaults(RunReport runReport, String text) {
-        return of(runReport.record().hasPassed() ? Ending.PASSED : Ending.FAILED, text, runReport);
+        return of(runReport.evidence().hasPassed() ? Kind.PASSED : Kind.FAILED, text, runReport);
     }
 
     /**
@@ -94,40 +96,40 @@ public final class Outcome implements Serializable {
      * @param page of the run; can be {@link Picture#NONE}
      */
     static Outcome passed(@Nullable Serializable result, Picture page) {
-        return of(Ending.PASSED, "", result).with(page);
+        return of(Kind.PASSED, "", result).with(page);
     }
 
     /** {@return the outcome of a run in a worker whose test has failed outside of its method, or has not run} */
     public static Outcome failedOutside(String reason) {
-        return of(Ending.FAILED_OUTSIDE, reason);
+        return of(Kind.FAILED_OUTSIDE, reason);
     }
 
     /** {@return the outcome of a run whose worker has ended or hangs} */
     public static Outcome lost(String reason) {
-        return of(Ending.LOST, reason);
+        return of(Kind.LOST, reason);
     }
 
     Outcome with(Picture picture) {
-        return new Outcome(ending, text, result, picture, report, stores, hasCleanupFailed, remarksOnCode);
+        return new Outcome(kind, text, result, picture, report, stores, hasCleanupFailed, remarksOnCode);
     }
 
     /** {@return this outcome with further stores that the run has used} */
     public Outcome with(SeenStores more) {
-        return new Outcome(ending, text, result, page, report, stores.plus(more), hasCleanupFailed, remarksOnCode);
+        return new Outcome(kind, text, result, page, report, stores.plus(more), hasCleanupFailed, remarksOnCode);
     }
 
     /** {@return this outcome for a run whose test has failed after its method} */
     public Outcome withFailedCleanup() {
-        return new Outcome(ending, text, result, page, report, stores, true, remarksOnCode);
+        return new Outcome(kind, text, result, page, report, stores, true, remarksOnCode);
     }
 
     Outcome withRemarksOnCode(List<String> sentences) {
-        return new Outcome(ending, text, result, page, report, stores, hasCleanupFailed, sentences);
+        return new Outcome(kind, text, result, page, report, stores, hasCleanupFailed, sentences);
     }
 
     Outcome asShown(boolean failsTest) {
         return new Outcome(
-                failsTest ? Ending.REPORTED : Ending.WARNED,
+                failsTest ? Kind.REPORTED : Kind.WARNED,
                 text,
                 result,
                 page,
@@ -139,12 +141,12 @@ public final class Outcome implements Serializable {
 
     /** {@return this outcome with a failure that the user must see, because its worker cannot show it} */
     public Outcome withReport(AssertionError failure) {
-        return new Outcome(ending, text, result, page, failure, stores, hasCleanupFailed, remarksOnCode);
+        return new Outcome(kind, text, result, page, failure, stores, hasCleanupFailed, remarksOnCode);
     }
 
     /** {@return the kind of the end} */
-    public Ending ending() {
-        return ending;
+    public Kind kind() {
+        return kind;
     }
 
     /** {@return the first line of the failure, the whole report of a find, or an empty text} */
@@ -152,39 +154,45 @@ public final class Outcome implements Serializable {
         return text;
     }
 
+    /** {@return the beginning of the text in brackets, after a space} */
+    public String inBrackets() {
+        return " (" + (text.length() > MOST_CHARS_IN_BRACKETS ? text.substring(0, MOST_CHARS_IN_BRACKETS) + "…" : text)
+                + ")";
+    }
+
     /** {@return whether the test method has begun} */
     public boolean hasBegun() {
-        return ending != Ending.NOT_BEGUN;
+        return kind != Kind.NOT_BEGUN;
     }
 
     /** {@return whether the setup of the test has failed after a fault} */
     public boolean hasStartFailed() {
-        return ending == Ending.START_FAILED;
+        return kind == Kind.START_FAILED;
     }
 
     /** {@return whether the test and the checks have passed} */
     public boolean hasPassed() {
-        return ending == Ending.PASSED;
+        return kind == Kind.PASSED;
     }
 
     /** {@return whether the run has ended with the report of a find} */
     public boolean isReported() {
-        return ending == Ending.REPORTED;
+        return kind == Kind.REPORTED;
     }
 
     /** {@return whether the JVM of this run can execute another run} A failure without a fault can come from what earlier runs have left there. */
     public boolean leavesWorkerUsable(Run run) {
-        return run.hasFaults() ? ending != Ending.FAILED_OUTSIDE && ending != Ending.LOST : hasPassed();
+        return run.hasFaults() ? kind != Kind.FAILED_OUTSIDE && kind != Kind.LOST : hasPassed();
     }
 
     /** {@return how a run has ended that has thrown nothing, in words} An instance can still have failed afterwards. */
     public String wordsOfPassedRun() {
         if (!hasPassed()) {
-            return Result.UNKNOWN.words() + ": " + text;
+            return Unjudged.UNKNOWN.words() + ": " + text;
         }
         return runReport()
-                .map(seen -> Judge.of(seen.record(), false))
-                .orElse(Result.PASSED)
+                .map(seen -> Judge.of(seen.evidence(), false))
+                .orElse(Judgment.PASSED)
                 .words();
     }
 
@@ -214,7 +222,7 @@ public final class Outcome implements Serializable {
 
     /** {@return whether the cleanup of the test has failed, or may not have run} */
     boolean mayHaveLeftData() {
-        return hasCleanupFailed || ending == Ending.LOST || ending == Ending.FAILED_OUTSIDE;
+        return hasCleanupFailed || kind == Kind.LOST || kind == Kind.FAILED_OUTSIDE;
     }
 
     /** {@return the picture of the run} */

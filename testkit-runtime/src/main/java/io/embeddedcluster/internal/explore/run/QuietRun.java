@@ -3,32 +3,30 @@ package io.embeddedcluster.internal.explore.run;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.HostedApplication;
-import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.catalog.RunLimits;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.plan.Baseline;
-import io.embeddedcluster.internal.explore.plan.Traces;
-import io.embeddedcluster.internal.explore.plan.Work;
-import io.embeddedcluster.internal.explore.state.State;
-import io.embeddedcluster.internal.explore.trial.Causes;
-import io.embeddedcluster.internal.explore.trial.Coverage;
-import io.embeddedcluster.internal.explore.trial.Dismissal;
-import io.embeddedcluster.internal.explore.trial.StateReader;
-import io.embeddedcluster.internal.explore.trial.Trial;
+import io.embeddedcluster.internal.explore.plan.Timing;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounter;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.StateReader;
+import io.embeddedcluster.internal.explore.record.StepLog;
+import io.embeddedcluster.internal.explore.record.Traces;
+import io.embeddedcluster.internal.explore.record.Work;
+import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
+import io.embeddedcluster.internal.explore.run.hold.Hold;
+import io.embeddedcluster.internal.explore.run.hold.TestWait;
+import io.embeddedcluster.internal.explore.run.hold.TestWaits;
+import io.embeddedcluster.internal.explore.run.store.ForeignStore;
+import io.embeddedcluster.internal.explore.run.store.SeenStores;
+import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.moment.MomentCounter;
-import io.embeddedcluster.internal.moment.MomentCounts;
 import io.embeddedcluster.internal.moment.Progress;
-import io.embeddedcluster.internal.moment.StepLog;
 import io.embeddedcluster.internal.report.Picture;
-import io.embeddedcluster.internal.rest.Hold;
 import io.embeddedcluster.internal.rest.Rest;
-import io.embeddedcluster.internal.rest.TestWait;
-import io.embeddedcluster.internal.rest.TestWaits;
 import io.embeddedcluster.internal.source.TestCode;
-import io.embeddedcluster.internal.store.ForeignStore;
-import io.embeddedcluster.internal.store.SeenStores;
-import io.embeddedcluster.internal.store.StoreWatch;
-import io.embeddedcluster.internal.worker.SkippedTime;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
@@ -65,9 +63,6 @@ public final class QuietRun extends Run {
 
     /** The other run needs only the heartbeats that could pass for late work. */
     private static final Duration SHORT_IDLE = Duration.ofSeconds(12);
-
-    /** Work after the end of the test counts for so long, because it can be a heartbeat. */
-    private static final Duration LONGEST_LATE_WORK = Duration.ofMillis(SkippedTime.isOn() ? 10_000 : 700);
 
     private static final int MOST_COMPARED = 4;
 
@@ -113,16 +108,6 @@ public final class QuietRun extends Run {
         return new QuietRun(NAME + ", to compare", "", "", false);
     }
 
-    /** {@return the beginning of a failure in one line} */
-    public static String inOneLine(Throwable failure) {
-        return failure.toString().strip().lines().limit(3).map(String::strip).collect(Collectors.joining(" "));
-    }
-
-    /** {@return the same for the first cause of a failure, because a framework wraps the failure of a setup in long texts} */
-    public static String causeInOneLine(Throwable failure) {
-        return inOneLine(Causes.of(failure).reduce(failure, (outer, cause) -> cause));
-    }
-
     @Override
     public boolean hasFaults() {
         return false;
@@ -139,14 +124,14 @@ public final class QuietRun extends Run {
     }
 
     @Override
-    void beginSetUp(SetUp.Place place, JoinedWorld world) {
+    public void beginSetUp(SetUpPlace place, JoinedWorld world, RequestCallers callers) {
         if (isBaseline) {
-            ofSetUp = MomentCounter.begin(world.moments());
+            ofSetUp = MomentCounter.begin(world.moments(), callers);
         }
     }
 
     @Override
-    void endSetUp() {
+    public void endSetUp() {
         if (ofSetUp != null) {
             ofSetUp.close();
             ofSetUp = null;
@@ -154,13 +139,13 @@ public final class QuietRun extends Run {
     }
 
     @Override
-    Execution prepare(Trial trial) {
+    Execution prepare(Trial trial, RequestCallers callers) {
         MomentCounts countsOfSetUp = ofSetUp == null ? null : ofSetUp.counts();
         endSetUp();
         JoinedWorld world = trial.world();
-        MomentCounter counter = MomentCounter.begin(world.moments());
+        MomentCounter counter = MomentCounter.begin(world.moments(), callers);
         StepLog log = StepLog.begin(world.moments());
-        TestWaits waits = new TestWaits(world.moments(), this::noteWait);
+        TestWaits waits = new TestWaits(world.moments(), callers.code(), this::noteWait);
         return new Execution() {
             @Override
             public JoinedWorld world() {
@@ -178,10 +163,13 @@ public final class QuietRun extends Run {
                 try (log;
                         counter) {
                     if (failure.isPresent()) {
-                        ofMembers(world, SystemAdapter::adviceOnData)
+                        ofMembers(world, RunLimits::adviceOnData)
                                 .map(Note::new)
                                 .ifPresent(failure.get()::addSuppressed);
-                        RunData.remarkOnUnrestored(List.of()).map(Note::new).ifPresent(failure.get()::addSuppressed);
+                        Bridge.data()
+                                .remarkOnUnrestored(List.of())
+                                .map(Note::new)
+                                .ifPresent(failure.get()::addSuppressed);
                         throw failed(failure.get());
                     }
                     Baseline baseline = isBaseline ? baseline(trial, counter, countsOfSetUp, log) : null;
@@ -189,10 +177,8 @@ public final class QuietRun extends Run {
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
                     end(Outcome.passed(baseline, page)
                             .with(databases(world))
-                            .withRemarksOnCode(world.moments()
-                                    .testCode()
-                                    .map(TestCode::remarks)
-                                    .orElse(List.of())));
+                            .withRemarksOnCode(
+                                    callers.code().map(TestCode::remarks).orElse(List.of())));
                 }
             }
         };
@@ -208,7 +194,7 @@ public final class QuietRun extends Run {
 
     private static SeenStores databases(JoinedWorld world) {
         Stream<String> urls = Stream.concat(
-                world.members().stream().flatMap(member -> member.adapter().unrestoredDatabase().stream()),
+                world.members().stream().flatMap(member -> member.limits().unrestoredDatabase().stream()),
                 HostedApplication.ofThisThread().stream().flatMap(application -> application.databaseUrls().stream()));
         return new SeenStores(
                 urls.flatMap(url -> ForeignStore.database(url).stream()).collect(Collectors.toSet()), false);
@@ -224,12 +210,13 @@ public final class QuietRun extends Run {
 
     private Baseline baseline(Trial trial, MomentCounter counter, @Nullable MomentCounts countsOfSetUp, StepLog log) {
         JoinedWorld world = trial.world();
+        Timing timing = Timing.ofThisJvm();
         Duration time = elapsed();
         Duration longestGap = world.moments().longestGap();
         Work atEnd = Work.of(world, log);
         int population = world.moments().population();
         if (trial.mayLeaveClients()) {
-            try (Progress progress = Progress.begin(world.moments(), Rest.anyWorkFor(LONGEST_LATE_WORK))) {
+            try (Progress progress = Progress.begin(world.moments(), Rest.anyWorkFor(timing.longestLateWork()))) {
                 new Rest(world.moments(), List.of(), progress).awaitAfterTest();
             }
         }
@@ -237,7 +224,7 @@ public final class QuietRun extends Run {
         Traces traces = Traces.of(world, log);
         Work atRest = Work.of(world, log);
         State state = StateReader.read(world, log);
-        Set<String> background = SkippedTime.isOn() ? background(world, log, atRest) : null;
+        Set<String> background = timing.affordsRest() ? background(world, log, atRest) : null;
         List<State> states = background == null ? List.of(state) : List.of(state, StateReader.read(world, log));
         // Only a test that waits can judge late work.
         Duration lateWork = background == null || lastWait.isEmpty()
@@ -246,7 +233,7 @@ public final class QuietRun extends Run {
         MomentCounts counts = counter.counts();
         List<String> untriedLinks = world.members().stream()
                 .filter(member -> world.links().contains(member.cluster())
-                        || member.adapter().unreadReason().isPresent())
+                        || member.limits().unreadReason().isPresent())
                 .filter(link -> !(link.engine() instanceof ApplicationEngine))
                 .flatMap(link -> untried(link, log).stream())
                 .toList();
@@ -270,21 +257,21 @@ public final class QuietRun extends Run {
                 Hold.ofEachWait(lastWait, lateWork),
                 withoutKills,
                 untriedLinks,
-                ofMembers(world, SystemAdapter::adviceOnData).orElse(""),
-                ofMembers(world, SystemAdapter::againstSkippedTime).orElse(""),
+                ofMembers(world, RunLimits::adviceOnData).orElse(""),
+                ofMembers(world, RunLimits::againstSkippedTime).orElse(""),
                 world.seed());
     }
 
-    private static Optional<String> ofMembers(JoinedWorld world, Function<SystemAdapter, Optional<String>> question) {
+    private static Optional<String> ofMembers(JoinedWorld world, Function<RunLimits, Optional<String>> question) {
         return world.members().stream()
-                .flatMap(member -> question.apply(member.adapter()).stream())
+                .flatMap(member -> question.apply(member.limits()).stream())
                 .findFirst();
     }
 
     private static Optional<String> untried(ClusterParts link, StepLog log) {
-        String name = "the link " + link.cluster().nodes().get(0).name() + ", because ";
-        boolean hasSteps = log.kinds().stream().anyMatch(kind -> kind.member().equals(link));
-        Optional<String> unread = link.adapter().unreadReason();
+        String name = "the link " + link.name() + ", because ";
+        boolean hasSteps = log.kinds().stream().anyMatch(kind -> kind.system().equals(link.name()));
+        Optional<String> unread = link.limits().unreadReason();
         return hasSteps
                 ? unread.map(reason -> "a part of " + name + reason)
                 : unread.or(() -> Optional.of("no client has used it")
@@ -307,7 +294,7 @@ public final class QuietRun extends Run {
     }
 
     private Throwable failed(Throwable failure) {
-        end(Outcome.withoutResult(inOneLine(failure)));
+        end(Outcome.withoutResult(FailureText.beginning(failure)));
         if (remark.isEmpty()) {
             return new Dismissal(
                     "the test has failed without a fault: " + outcome().text());

@@ -1,14 +1,13 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.explore.plan.Baselines;
-import io.embeddedcluster.internal.explore.trial.Dismissal;
-import io.embeddedcluster.internal.explore.trial.Trial;
+import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
+import io.embeddedcluster.internal.explore.run.hold.HeldTest;
+import io.embeddedcluster.internal.explore.run.hold.Hold;
+import io.embeddedcluster.internal.explore.run.hold.TestWaits;
 import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.internal.report.Picture;
-import io.embeddedcluster.internal.rest.HeldTest;
-import io.embeddedcluster.internal.rest.Hold;
 import io.embeddedcluster.internal.rest.Rest;
-import io.embeddedcluster.internal.rest.TestWaits;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.Collections;
@@ -67,9 +66,9 @@ public final class Rehearsal extends Run {
     }
 
     @Override
-    Execution prepare(Trial trial) {
+    Execution prepare(Trial trial, RequestCallers callers) {
         JoinedWorld world = trial.world();
-        Progress progress = Progress.begin(world.moments(), baselines::isProgress);
+        Progress progress = Progress.begin(world.moments(), baselines.progressRule());
         Rest rest = new Rest(world.moments(), List.of(), progress);
         HeldTest held = HeldTest.rehearsal(
                 rest, baselines.hold(), Collections.max(List.of(leastRest, Rest.usual(world.moments()))));
@@ -77,7 +76,8 @@ public final class Rehearsal extends Run {
         TestThread watchdog = new TestThread(
                 world.members().get(0).engine(),
                 () -> elapsed().minus(held.uncounted()).compareTo(limit()) > 0);
-        TestWaits waits = new TestWaits(world.moments(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
+        TestWaits waits = new TestWaits(
+                world.moments(), callers.code(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
         return new Execution() {
             @Override
             public JoinedWorld world() {
@@ -110,7 +110,7 @@ public final class Rehearsal extends Run {
     }
 
     private Dismissal dismiss(Throwable failure) {
-        end(Outcome.withoutResult(QuietRun.inOneLine(failure)));
+        end(Outcome.withoutResult(FailureText.beginning(failure)));
         return new Dismissal(
                 "the test fails if the testkit holds it: " + outcome().text());
     }

@@ -1,11 +1,10 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.application.InstanceFailure;
-import io.embeddedcluster.internal.explore.trial.Dismissal;
-import io.embeddedcluster.internal.explore.trial.Trial;
+import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
+import io.embeddedcluster.internal.explore.run.store.SeenStores;
+import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.report.Picture;
-import io.embeddedcluster.internal.store.SeenStores;
-import io.embeddedcluster.internal.store.StoreWatch;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.time.Duration;
@@ -23,6 +22,7 @@ public abstract class Run implements Serializable {
     private volatile boolean isOver;
     private long beginNanos;
     private transient volatile @Nullable Execution execution;
+    private transient volatile @Nullable RequestCallers callers;
 
     /** The part of a run that needs its world. */
     interface Execution {
@@ -59,9 +59,10 @@ public abstract class Run implements Serializable {
     public final void begin(Trial trial) throws Throwable {
         outcome = Outcome.withoutResult("");
         beginNanos = System.nanoTime();
-        trial.whenWorldRuns(() -> {
+        trial.whenWorldRuns(begun -> {
+            callers = begun;
             trial.world().history().start();
-            execution = prepare(trial);
+            execution = prepare(trial, begun);
         });
         try {
             trial.proceed();
@@ -78,7 +79,15 @@ public abstract class Run implements Serializable {
      */
     public final void finish(Optional<Throwable> failure) throws Throwable {
         Execution begun = execution;
+        RequestCallers watched = callers;
         execution = null;
+        callers = null;
+        try (watched) {
+            finish(begun, failure);
+        }
+    }
+
+    private void finish(@Nullable Execution begun, Optional<Throwable> failure) throws Throwable {
         if (begun == null) {
             throw failure.orElseGet(() ->
                     new Dismissal("no cluster has run before the test method, and none has started on its thread"));
@@ -97,12 +106,12 @@ public abstract class Run implements Serializable {
     }
 
     /** The clusters run, and the test method has not begun. */
-    void beginSetUp(SetUp.Place place, JoinedWorld world) {}
+    public void beginSetUp(SetUpPlace place, JoinedWorld world, RequestCallers ofSetUp) {}
 
     /** Ends what {@link #beginSetUp} has begun, also if the test method has never run. */
-    void endSetUp() {}
+    public void endSetUp() {}
 
-    abstract Execution prepare(Trial trial);
+    abstract Execution prepare(Trial trial, RequestCallers callers);
 
     /**
      * Takes note that the test has failed while it cleaned up, or that an instance has failed after {@link #finish}.

@@ -1,9 +1,11 @@
 package io.embeddedcluster.internal.explore.run;
 
+import io.embeddedcluster.internal.explore.judge.Difference;
+import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FindKind;
-import io.embeddedcluster.internal.explore.judge.RunRecord;
-import io.embeddedcluster.internal.explore.state.Difference;
-import io.embeddedcluster.internal.moment.LaterMoments;
+import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
+import io.embeddedcluster.internal.explore.record.RunRecord;
+import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.source.CallLine;
 import java.io.Serializable;
 import java.time.Duration;
@@ -11,8 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a run with faults, and what the search needs beside it.
+ * The evidence of a run with faults, and what the search needs beside it.
  *
+ * @param record null unless the order asks for it, because it can be large
+ * @param hits the faults that have come
  * @param kind of the find, if the run shows a bug
  * @param signature equal for two failures that show one bug; empty if the test has passed
  * @param line of the application at the last fault; null if it is not known
@@ -22,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param secondFaults the faults that a further case can add
  */
 public record RunReport(
-        RunRecord record,
+        @Nullable RunRecord record,
+        Evidence evidence,
+        List<Hit> hits,
         FindKind kind,
         String signature,
         @Nullable CallLine line,
@@ -34,13 +40,13 @@ public record RunReport(
 
     /** {@return texts of which two failures share one if they show one bug} Faults of two servers can lead one line of the application to the same harm. */
     public List<String> signatures() {
-        return line == null || record.differences().isEmpty() || record.hasWorkLeft()
+        return line == null || evidence.differences().isEmpty() || evidence.hasWorkLeft()
                 ? List.of(signature)
                 : List.of(
                         signature,
-                        record.symptom()
+                        evidence.symptom()
                                 + line.place()
-                                + record.differences().stream()
+                                + evidence.differences().stream()
                                         .map(Difference::harm)
                                         .distinct()
                                         .sorted()

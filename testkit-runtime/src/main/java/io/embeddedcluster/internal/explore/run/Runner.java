@@ -19,4 +19,12 @@ public interface Runner {
     default List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
         return runs.stream().map(run -> begin(run, seed)).toList();
     }
+
+    /** Lets later runs see whose call each request is. */
+    default void watchCalls() {}
+
+    /** {@return sentences about what the runs could not see} */
+    default List<String> remarks() {
+        return List.of();
+    }
 }

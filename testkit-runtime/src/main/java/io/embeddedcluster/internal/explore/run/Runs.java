@@ -22,6 +22,7 @@ public final class Runs {
 
     private final Runner own;
     private final List<CompletableFuture<Outcome>> openInOwnJvm = new ArrayList<>();
+    private final List<CompletableFuture<Outcome>> open = new ArrayList<>();
     private final List<String> withoutCleanup = new CopyOnWriteArrayList<>();
     private volatile boolean guardsStores;
     private long seed;
@@ -81,6 +82,11 @@ public final class Runs {
         return learnSeed(await(begin(runner, run)));
     }
 
+    /** Waits until all runs have ended. */
+    public void awaitAll() {
+        open.forEach(this::await);
+    }
+
     /** Executes runs side by side. */
     public List<Outcome> executeTogether(Runner runner, List<QuietRun> runs) {
         count += runs.size();
@@ -90,6 +96,8 @@ public final class Runs {
     }
 
     private CompletableFuture<Outcome> noted(Runner runner, CompletableFuture<Outcome> end) {
+        open.removeIf(CompletableFuture::isDone);
+        open.add(end);
         if (runner.equals(own)) {
             openInOwnJvm.add(end);
         }

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.journal.Stalls;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;

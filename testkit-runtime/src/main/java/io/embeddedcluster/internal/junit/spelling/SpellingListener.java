@@ -1,12 +1,11 @@
 package io.embeddedcluster.internal.junit.spelling;
 
 import io.embeddedcluster.internal.config.SettingNames;
-import io.embeddedcluster.internal.explore.UnusedAcceptances;
 import java.util.Set;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
-/** Names the settings and the accepted finds that have had no effect. It fails no test. JUnit's launcher loads this class as a service. */
+/** Names the settings that have no effect. It fails no test. JUnit's launcher loads this class as a service. */
 public final class SpellingListener implements TestExecutionListener {
 
     /** Called by JUnit's launcher. */
@@ -25,10 +24,5 @@ public final class SpellingListener implements TestExecutionListener {
             // Surefire 2 brings a launcher whose plans lack them.
             return Set.of();
         }
-    }
-
-    @Override
-    public void testPlanExecutionFinished(TestPlan plan) {
-        UnusedAcceptances.takeRemarksOfAllTests().forEach(System.out::println);
     }
 }

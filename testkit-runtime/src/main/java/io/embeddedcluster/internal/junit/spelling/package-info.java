@@ -1,4 +1,4 @@
-/** Finds the names in the settings and files of a user that name nothing. JUnit loads the listener as a service. Threading: any thread. */
+/** Finds the names in the settings of a user that name nothing. JUnit loads the listener as a service. Threading: any thread. */
 @NullMarked
 package io.embeddedcluster.internal.junit.spelling;
 

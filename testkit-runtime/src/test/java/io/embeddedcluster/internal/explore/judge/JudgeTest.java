@@ -2,9 +2,8 @@ package io.embeddedcluster.internal.explore.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.judge.RunRecord.Ending;
-import io.embeddedcluster.internal.explore.judge.RunRecord.Faults;
-import io.embeddedcluster.internal.explore.state.Difference;
+import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
+import io.embeddedcluster.internal.explore.judge.Evidence.Faults;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +19,8 @@ class JudgeTest {
         "HAD_NO_TARGET, NO_TARGET",
         "STILL_LASTED, CUT_SHORT"
     })
-    void caseHasPassedOnlyIfItsFaultsHaveActedToTheirEnd(Faults faults, Result result) {
-        assertThat(Judge.of(RunRecord.passed(faults, false, List.of()), false)).isEqualTo(result);
+    void caseHasPassedOnlyIfItsFaultsHaveActedToTheirEnd(Faults faults, Judgment result) {
+        assertThat(Judge.of(Evidence.passed(faults, false, List.of()), false)).isEqualTo(result);
     }
 
     @ParameterizedTest
@@ -49,8 +48,8 @@ class JudgeTest {
             GOT_ERROR      | DOUBLED finding   | NO_WITNESS
             PASSED         | DOUBLED           | PASSED
             """)
-    void findNeedsPositiveEvidence(Ending ending, String facts, Result result) {
-        RunRecord run = new RunRecord(
+    void findNeedsPositiveEvidence(Ending ending, String facts, Judgment result) {
+        Evidence run = new Evidence(
                 Faults.WERE_UNDONE,
                 ending,
                 "line 7",
@@ -68,21 +67,21 @@ class JudgeTest {
 
     @ParameterizedTest
     @CsvSource({"NONE_CAME, FLAKY", "HAD_NO_TARGET, NO_TARGET"})
-    void faultThatHasNotActedIsNotBlamed(Faults faults, Result result) {
+    void faultThatHasNotActedIsNotBlamed(Faults faults, Judgment result) {
         assertThat(Judge.of(
-                        new RunRecord(faults, Ending.CHECK_FAILED, "", false, false, false, List.of(), List.of()),
+                        new Evidence(faults, Ending.CHECK_FAILED, "", false, false, false, List.of(), List.of()),
                         false))
                 .isEqualTo(result);
     }
 
     @ParameterizedTest
     @CsvSource({"FAILED_AT_REST, false, DOUBLED", "FAILED_AT_REST, true, STUCK", "WAIT_RAN_OUT, false, STUCK"})
-    void unconfirmedDuplicateIsStuckOnlyIfWorkIsMissing(RunRecord.Ending ending, boolean hasWorkLeft, FindKind kind) {
+    void unconfirmedDuplicateIsStuckOnlyIfWorkIsMissing(Evidence.Ending ending, boolean hasWorkLeft, FindKind kind) {
         List<Difference> both =
                 List.of(new Difference(Difference.Harm.DOUBLED, ""), new Difference(Difference.Harm.STUCK, ""));
 
-        assertThat(FindKind.of(new RunRecord(
-                        RunRecord.Faults.WERE_UNDONE, ending, "", false, false, hasWorkLeft, List.of(), both)))
+        assertThat(FindKind.of(new Evidence(
+                        Evidence.Faults.WERE_UNDONE, ending, "", false, false, hasWorkLeft, List.of(), both)))
                 .isEqualTo(kind);
     }
 }

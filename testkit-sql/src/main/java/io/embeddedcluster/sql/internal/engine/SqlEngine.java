@@ -17,7 +17,7 @@ import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.internal.world.Closings;
 import io.embeddedcluster.sql.internal.link.SqlNode;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;

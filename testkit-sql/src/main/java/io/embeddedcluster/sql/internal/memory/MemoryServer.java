@@ -1,7 +1,6 @@
 package io.embeddedcluster.sql.internal.memory;
 
-import io.embeddedcluster.internal.explore.kept.KeptContext;
-import io.embeddedcluster.internal.explore.run.RunData;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -38,7 +37,7 @@ public final class MemoryServer implements AutoCloseable {
 
     private final BooleanSupplier exists;
     private final boolean isNew;
-    private final boolean isOfRun = RunData.isInRun();
+    private final boolean isOfRun = Bridge.data().isInRun();
     private final ServerSocket listener = new ServerSocket();
     private final Set<AutoCloseable> open = ConcurrentHashMap.newKeySet();
 
@@ -50,7 +49,7 @@ public final class MemoryServer implements AutoCloseable {
         keeper = DriverManager.getConnection(h2Url, user, password);
         listener.bind(address(0));
         inThread(this::accept);
-        KeptContext.current().filter(any -> isNew).ifPresent(kept -> kept.add(() -> SavedRows.save(keeper)));
+        Bridge.keptContext().filter(any -> isNew).ifPresent(kept -> kept.add(() -> SavedRows.save(keeper)));
     }
 
     /** {@return whether a URL names a database of H2 in memory} */
@@ -154,7 +153,7 @@ public final class MemoryServer implements AutoCloseable {
             }
         });
         if (exists.getAsBoolean()) {
-            RunData.noteLeftovers();
+            Bridge.data().noteLeftovers();
         }
     }
 }

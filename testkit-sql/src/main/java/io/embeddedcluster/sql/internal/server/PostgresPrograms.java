@@ -2,7 +2,7 @@ package io.embeddedcluster.sql.internal.server;
 
 import io.embeddedcluster.internal.engine.process.CleanupMain;
 import io.embeddedcluster.internal.engine.process.Janitor;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

@@ -3,7 +3,7 @@ package io.embeddedcluster.sql.internal.server;
 import io.embeddedcluster.internal.engine.process.CleanupMain;
 import io.embeddedcluster.internal.engine.process.Janitor;
 import io.embeddedcluster.internal.host.live.PortReservation;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,13 @@
 package io.embeddedcluster.sql.internal.setup;
 
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.bridge.RunData;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.OwnPorts;
-import io.embeddedcluster.internal.worker.SkippedTime;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.Login;
@@ -40,7 +41,7 @@ public final class ContainerDatabase implements RunData.Store, AutoCloseable {
         link = engine.newHandle();
         this.published = published.orElseGet(this::address);
         snapshots = new Snapshots(database.login());
-        removal = RunData.add(this);
+        removal = Bridge.data().add(this);
     }
 
     /**

@@ -1,7 +1,8 @@
 package io.embeddedcluster.sql.internal.setup;
 
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.bridge.RunData;
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.explore.run.RunData;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.sql.internal.engine.Login;
 import java.sql.SQLException;
@@ -35,7 +36,7 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
             SavedServer.Restore restore = isSecond ? server.saveAgain() : server.save();
             return () -> {
                 try {
-                    restore.run().forEach(RunData::noteUnrestored);
+                    restore.run().forEach(Bridge.data()::noteUnrestored);
                 } catch (SQLException e) {
                     throw failure("restored", e);
                 }

@@ -23,6 +23,6 @@ public final class SqlOption implements LaunchedDatabases {
         }
         EngineHandle link =
                 world.addLink(name, seed -> new SqlEngine(name, Databases.at(url, "", ""), false, seed).newHandle());
-        return ClusterParts.of(link).adapter().directProperties(link);
+        return ClusterParts.of(link).addresses().directProperties(link);
     }
 }

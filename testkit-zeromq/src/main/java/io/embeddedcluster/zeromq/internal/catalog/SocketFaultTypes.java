@@ -102,10 +102,10 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
                                         "outage",
                                         5,
                                         "{node} reset its connections, and refused new connections for five seconds",
-                                        ANY_MESSAGE.or(FaultType.IDLE::equals)),
+                                        ANY_MESSAGE),
                                 OUTAGE,
                                 node -> faults.outage())
-                        .with(FaultType.Trait.SUITS_IDLE_TIME),
+                        .with(FaultType.Trait.NEEDS_NO_REQUEST),
                 lasting(
                                 FaultType.before(
                                         "long-outage",

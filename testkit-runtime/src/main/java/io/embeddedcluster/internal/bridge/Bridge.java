@@ -1,0 +1,65 @@
+package io.embeddedcluster.internal.bridge;
+
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The only static state of explorations. JUnit, Spring and Testcontainers create the classes of the testkit themselves, and so cannot hand them the
+ * present run. These classes ask the bridge instead.
+ */
+public final class Bridge {
+    private static final RunData DATA = new RunData();
+    private static final LastingParts LASTING = new LastingParts();
+    private static volatile Optional<Explorer> explorer = Optional.empty();
+
+    /** The explorations of this JVM. */
+    public interface Explorer {
+        /** As {@link Bridge#undeclaredRun}. */
+        Optional<? extends CollectingRun> undeclaredRun();
+
+        /** As {@link Bridge#keptContext}. */
+        Optional<? extends ContextKeeper> keptContext();
+
+        /** As {@link Bridge#contextStarts}. */
+        void contextStarts(JoinedWorld world);
+    }
+
+    private Bridge() {}
+
+    /** {@return the databases that outlast a run} */
+    public static RunData data() {
+        return DATA;
+    }
+
+    /** {@return the other parts of containers that outlast a run} */
+    public static LastingParts lasting() {
+        return LASTING;
+    }
+
+    /** {@return the explorer of this JVM} The first call decides. */
+    public static synchronized Explorer explorer(Supplier<Explorer> first) {
+        explorer = explorer.or(() -> Optional.of(first.get()));
+        return explorer.orElseThrow();
+    }
+
+    /** {@return the present run, if it collects the clusters that no annotation has declared} */
+    public static Optional<CollectingRun> undeclaredRun() {
+        return explorer.flatMap(Explorer::undeclaredRun);
+    }
+
+    /** {@return the keeper of the present run's application context, if a worker wants to keep this context} It need not have started yet. */
+    public static Optional<ContextKeeper> keptContext() {
+        return explorer.flatMap(Explorer::keptContext);
+    }
+
+    /** {@return whether a worker keeps an application context that has started} */
+    public static boolean keepsApplication() {
+        return keptContext().filter(ContextKeeper::hasApplication).isPresent();
+    }
+
+    /** Shows the present run the world of an application context that has no bean yet. */
+    public static void contextStarts(JoinedWorld world) {
+        explorer.ifPresent(known -> known.contextStarts(world));
+    }
+}

@@ -1,0 +1,70 @@
+package io.embeddedcluster.internal.explore.confirm;
+
+import io.embeddedcluster.internal.explore.judge.Evidence;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Runs;
+import io.embeddedcluster.internal.explore.run.way.Way;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Executes and counts the runs without faults that show how often the test fails by itself. */
+public final class ControlRuns {
+    /** Runs without faults are often much cheaper than failing runs. So a turn has as many of them as the time of a failing run allows. */
+    private static final int LEAST_PER_TURN = 2;
+
+    private static final int MOST_PER_TURN = 5;
+
+    private final Runs runs;
+
+    /** The calibration has had two such runs. */
+    private Controls counts = new Controls(2, 0);
+
+    private String firstFailure = "";
+
+    ControlRuns(Runs runs) {
+        this.runs = runs;
+    }
+
+    Controls counts() {
+        return counts;
+    }
+
+    /** Counts the first run of a case if it has failed although no fault has come. */
+    public void countIfWithoutFault(Outcome first) {
+        if (!first.hasPassed() && first.runReport().orElseThrow().evidence().faults() == Evidence.Faults.NONE_CAME) {
+            count(first);
+        }
+    }
+
+    /** Executes the runs of one turn, beside a repeat that has begun at a time of {@link System#nanoTime}. */
+    void executeBeside(CompletableFuture<Outcome> repeat, long turnNanos, Way way) {
+        if (way.width() == 1) {
+            runs.await(repeat);
+        }
+        long endNanos = 2 * System.nanoTime() - turnNanos;
+        for (int count = 0; count < MOST_PER_TURN; count++) {
+            if (count >= LEAST_PER_TURN && repeat.isDone() && System.nanoTime() - endNanos > 0) {
+                return;
+            }
+            Outcome control = runs.execute(way.runner(), QuietRun.control());
+            if (control.hasBegun()) {
+                count(control);
+            }
+        }
+    }
+
+    private void count(Outcome outcome) {
+        if (!outcome.hasPassed() && counts.failedCount() == 0) {
+            firstFailure = outcome.inBrackets();
+        }
+        counts = counts.plus(outcome.hasPassed());
+    }
+
+    /** {@return a sentence if the test has failed without a fault} */
+    public Optional<String> remark() {
+        return Optional.of("The test has failed in " + counts.failedCount() + " of " + counts.count()
+                        + " runs without faults" + firstFailure + ".")
+                .filter(any -> counts.failedCount() > 0);
+    }
+}

@@ -1,0 +1,146 @@
+package io.embeddedcluster.internal.explore.confirm;
+
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.SetAside;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.agenda.OtherTests;
+import io.embeddedcluster.internal.explore.run.FaultRun;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Purpose;
+import io.embeddedcluster.internal.explore.run.Rehearsal;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.RunReport;
+import io.embeddedcluster.internal.explore.summary.JudgedCase;
+import io.embeddedcluster.internal.explore.summary.Summary;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A case whose first run has left a record. Each step returns the end of the case, or nothing if the case can still be a find. */
+public final class Suspect {
+    private final SearchParts search;
+    private final BegunCase begun;
+    private final Case planned;
+    private final Outcome first;
+    private final RunReport report;
+    private Confirmation confirmation;
+
+    /** Takes the outcome of the first run. */
+    public Suspect(SearchParts search, BegunCase begun, Outcome first) {
+        this.search = search;
+        this.begun = begun;
+        this.planned = begun.planned();
+        this.first = first;
+        this.report = first.runReport().orElseThrow();
+        this.confirmation = new Confirmation(report.evidence(), false, List.of());
+    }
+
+    /** Asks the judge. The judge can need one more run, in which the request is lost instead of its answer. */
+    public Optional<JudgedCase> unlessJudgeSuspectsBug() {
+        if (!confirmation.suspicion().isFind()
+                && Judge.of(report.evidence(), true).isFind()) {
+            confirmation = new Confirmation(report.evidence(), bearsLostRequest(), List.of());
+        }
+        return confirmation.suspicion().isFind() ? Optional.empty() : Optional.of(end(saved(confirmation.suspicion())));
+    }
+
+    private boolean bearsLostRequest() {
+        return planned.withLostRequests()
+                .flatMap(other -> execute(FaultRun.further(other, search.baselines(), Purpose.COMPARE))
+                        .runReport())
+                .filter(other -> Judge.of(other.evidence(), false) == Judgment.PASSED)
+                .isPresent();
+    }
+
+    /** Asks the user's accepted finds. */
+    public Optional<JudgedCase> ifUserAcceptsIt() {
+        return search.spec().accepted().has(search.spec().test(), planned, report.kind())
+                ? Optional.of(end(SetAside.ACCEPTED))
+                : Optional.empty();
+    }
+
+    /** Asks the finds of this search and of other tests. */
+    public Optional<JudgedCase> ifBugIsKnown() {
+        search.bugs()
+                .adoptFromOtherTest(bug(), confirmation.suspicion())
+                .ifPresent(test -> search.incidents()
+                        .remark("The case " + planned.name() + " fails like a find of " + test + "."));
+        return search.bugs().resultOf(report).map(this::end);
+    }
+
+    /** Repeats the case in turns with runs without faults, until chance cannot explain the failures. */
+    public Optional<JudgedCase> unlessItComesAgain() {
+        search.runs().awaitAll();
+        Optional<Result> result = resultSoFar();
+        while (result.isEmpty()) {
+            if (begun.way().postponesConfirmation(search.time())) {
+                return Optional.of(end(SetAside.POSTPONED));
+            }
+            Outcome repeat = repeat();
+            if (repeat.runReport().isEmpty()) {
+                return Optional.of(search.incidents().withoutRecord(planned, repeat));
+            }
+            confirmation = confirmation.plus(repeat.runReport().get().evidence());
+            result = resultSoFar();
+        }
+        return result.map(this::saved).filter(any -> !any.isFind()).map(this::end);
+    }
+
+    private Optional<Result> resultSoFar() {
+        return confirmation.result(
+                search.controls().counts(),
+                search.isTimeOver() || begun.way().isTimeOverFor(search.time(), begun.begin()));
+    }
+
+    private Outcome repeat() {
+        long turnNanos = System.nanoTime();
+        CompletableFuture<Outcome> end = search.runs()
+                .begin(begun.way().runner(), FaultRun.further(planned, search.baselines(), confirmation.nextPurpose()));
+        search.controls().executeBeside(end, turnNanos, begun.way());
+        return search.runs().await(end);
+    }
+
+    /** Holds the test as long without a fault. A key can expire meanwhile, and no fault is to blame for this. */
+    public Optional<JudgedCase> ifTimeIsToBlame() {
+        boolean bearsHold = report.longestHold().isZero()
+                || execute(new Rehearsal(search.baselines(), report.longestHold()))
+                        .hasPassed();
+        return bearsHold ? Optional.empty() : Optional.of(end(SetAside.ASSUMES_TIME));
+    }
+
+    /** Lets one more run explain the find and report it. */
+    public JudgedCase show() {
+        return new LastRun(search, begun, report, confirmation)
+                .execute()
+                .orElseGet(() -> end(SetAside.NOT_IN_REAL_TIME));
+    }
+
+    /** Saves later tests the confirmation of this bug. */
+    public void tellOtherTests() {
+        search.suite().others().add(bug());
+    }
+
+    private OtherTests.Bug bug() {
+        return new OtherTests.Bug(
+                search.spec().test(), planned, confirmation.suspicion().category(), report.kind(), report.signature());
+    }
+
+    private Outcome execute(Run run) {
+        return search.runs().execute(begun.way().runner(), run);
+    }
+
+    private Result saved(Result result) {
+        new SavedCase(confirmation, search.controls().counts(), result.name(), report.record()).save(search.spec());
+        return result;
+    }
+
+    private JudgedCase end(Result result) {
+        boolean hasNotes = first.hasPassed() || result == Judgment.DIVERTED;
+        String difference =
+                hasNotes || report.notes().isEmpty() ? "" : Summary.DIFFERENCE + String.join("; ", report.notes());
+        return new JudgedCase(
+                result, first.text() + difference, hasNotes ? report.notes() : List.of(), "", first.page());
+    }
+}

@@ -1,0 +1,66 @@
+package io.embeddedcluster.internal.explore.explain;
+
+import io.embeddedcluster.internal.explore.judge.FailedTest;
+import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.record.Step;
+import io.embeddedcluster.internal.moment.Hit;
+import java.util.List;
+import java.util.Optional;
+
+/** The usual corrections. The harm and the fault choose a cure, so it is advice and no verdict. Each cure has a section in {@code docs/mistakes.md}. */
+enum Cure {
+    FENCE("refuse the writes of a replaced instance", "an-old-instance-keeps-working"),
+    IGNORE_REPEATED_WRITE("make a repeated write, and a second delivery, change nothing", "a-write-is-done-twice"),
+    IGNORE_SECOND_DELIVERY("make the second delivery change nothing", "a-record-appears-twice"),
+    AWAIT_REPLICAS("count a write as done only when it is durable", "an-acknowledged-write-is-lost"),
+    CONFIRM_LAST("confirm or mark a message only after all its work is stored", "work-is-lost-in-a-crash"),
+    RETRY("try again until the work is done, and skip nothing", "work-is-dropped-after-an-error"),
+    SURVIVE("let the consumer go on after an error", "the-application-makes-no-progress");
+
+    private final String advice;
+    private final String section;
+
+    Cure(String advice, String section) {
+        this.advice = advice;
+        this.section = section;
+    }
+
+    static Optional<Cure> of(FindKind kind, FailedTest failed, List<Step> steps) {
+        return switch (kind) {
+            case LOST -> ofLoss(failed);
+            case STUCK -> Optional.of(SURVIVE);
+            case CRASHED -> Optional.empty();
+            case DOUBLED, WRONG -> ofSurplus(kind, failed, steps);
+        };
+    }
+
+    private static Optional<Cure> ofLoss(FailedTest failed) {
+        if (failed.traces().hasLoss()) {
+            return Optional.of(AWAIT_REPLICAS);
+        }
+        List<Hit> hits = failed.times().hits().toList();
+        if (hits.stream()
+                .anyMatch(hit -> hit.strikesApplication() || hit.call().role().isReceipt())) {
+            return Optional.of(CONFIRM_LAST);
+        }
+        boolean hasFailedCall =
+                hits.stream().anyMatch(hit -> hit.failsCall() || hit.precedesWrite() || hit.lastsLong());
+        return hasFailedCall ? Optional.of(RETRY) : Optional.empty();
+    }
+
+    private static Optional<Cure> ofSurplus(FindKind kind, FailedTest failed, List<Step> steps) {
+        if (failed.times().zombieEffect().isPresent()) {
+            return Optional.of(FENCE);
+        }
+        if (failed.times().mayHaveRepeatedWrite()) {
+            return Optional.of(IGNORE_REPEATED_WRITE);
+        }
+        return Optional.of(IGNORE_SECOND_DELIVERY)
+                .filter(any -> kind == FindKind.DOUBLED && steps.stream().anyMatch(Step::isReceipt));
+    }
+
+    @Override
+    public String toString() {
+        return advice + ": docs/mistakes.md#" + section;
+    }
+}

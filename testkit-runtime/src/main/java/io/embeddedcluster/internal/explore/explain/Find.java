@@ -1,0 +1,173 @@
+package io.embeddedcluster.internal.explore.explain;
+
+import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.engine.Causes;
+import io.embeddedcluster.internal.explore.judge.Difference;
+import io.embeddedcluster.internal.explore.judge.Evidence;
+import io.embeddedcluster.internal.explore.judge.FailedTest;
+import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.run.Coverage;
+import io.embeddedcluster.internal.explore.run.FailedRun;
+import io.embeddedcluster.internal.explore.run.FailureText;
+import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.source.CallLine;
+import io.embeddedcluster.internal.source.TestStack;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the report of a failure that the judge has confirmed.
+ *
+ * @param line of the application
+ */
+public record Find(FailedRun run, Optional<CallLine> line) {
+
+    private static final int MOST_DIFFERENCES = 2;
+    private static final String TEST = "  Test   ";
+
+    /**
+     * Returns the failure of the test: the harm in one line, and one labelled line for each further fact.
+     *
+     * @param when the run that has raised the suspicion, and the time until the confirmation
+     */
+    public AssertionError report(Result result, String when) {
+        FailedTest failed = run.conclusions();
+        FindKind kind = run.report().kind();
+        List<Difference> differences = failed.withoutUnaskedWork().differences();
+        ToldFailure told = anomaly()
+                .map(ToldFailure::of)
+                .orElseGet(() -> ToldFailure.withoutReason(FailureText.consequence(run.exception())));
+        String times = result == Judgment.DEADLINE
+                ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
+                        + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
+                : "";
+        Optional<Difference> harm = differences.stream()
+                .filter(each -> told.reason().isEmpty() && each.harm().name().equals(kind.name()))
+                .findFirst();
+        ThenLine then = new ThenLine(
+                run,
+                differences.stream()
+                        .limit(MOST_DIFFERENCES)
+                        .filter(each -> !harm.equals(Optional.of(each)))
+                        .toList(),
+                told.reason(),
+                run.deaths().stream().map(Find::firstSentence).toList(),
+                FailureText.words(run.exception()));
+        String ofTest = run.exception() instanceof CheckFailedError || kind == FindKind.CRASHED
+                ? told.consequence()
+                : ToldFailure.withoutReason(FailureText.consequence(run.exception()))
+                        .consequence();
+        List<String> facts = new ArrayList<>();
+        facts.add(kind + "  " + harm.map(Difference::words).orElse(told.consequence()) + ".");
+        facts.add("  Fault  " + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".");
+        line.ifPresent(known -> facts.add("  Line   " + known.sentence() + "."));
+        facts.add("  Then   " + then.text() + ".");
+        facts.add(TEST + place() + ofTest + ". " + times + "Found in " + when + ".");
+        Cure.of(kind, failed, run.log().steps()).ifPresent(cure -> facts.add("  Cure   " + cure));
+        AssertionError report = new FindError(
+                run.log().withClientNames(String.join("\n", facts))
+                        + "\n  Again  " + repetition().strip().replaceAll("\n+", "\n         ")
+                        + run.trial().page().map(page -> "\n  Page   " + page).orElse(""),
+                run.exception());
+        Causes.of(run.exception()).forEach(Find::cutBelowTest);
+        report.setStackTrace(stack());
+        return report;
+    }
+
+    /** {@return one line with the harm and the failure of a report, and then the lines with which the pages explain it} */
+    public static String brief(String report) {
+        return Stream.concat(
+                        Stream.of(inOneLine(report)),
+                        report.lines().filter(each -> each.matches(" {2}(Fault|Line|Then|Cure) .*")))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** {@return a whole report, or the first line of a {@link #brief}, whose report the failure of the test has} */
+    public static String inSummary(String text) {
+        return text.contains("\n" + TEST) || !text.contains("\n  Fault  ")
+                ? text
+                : text.substring(0, text.indexOf('\n'));
+    }
+
+    private static String inOneLine(String report) {
+        return Stream.concat(
+                        report.lines().limit(1),
+                        report.lines().filter(each -> each.startsWith(TEST)).map(each -> each.substring(TEST.length())))
+                .collect(Collectors.joining(" | "));
+    }
+
+    private boolean wasHeld() {
+        return !run.report().longestHold().isZero();
+    }
+
+    private String repetition() {
+        String held = wasHeld() ? "\nBefore the test waits for its result, add world.await().isAtRest();\n" : "";
+        return run.conclusions().times().hits().anyMatch(Hit::lastsLong)
+                ? run.code() + held
+                        + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
+                : run.code() + held;
+    }
+
+    /** The frames inside a wait that has run out say nothing about the application. */
+    private StackTraceElement[] stack() {
+        StackTraceElement[] all = run.exception().getStackTrace();
+        StackTraceElement[] fromTest = Stream.of(all)
+                .dropWhile(frame -> !run.trial().isClassOfTest(frame.getClassName()))
+                .toArray(StackTraceElement[]::new);
+        return wasHeld() && run.conclusions().ending() == Evidence.Ending.WAIT_RAN_OUT && fromTest.length > 0
+                ? fromTest
+                : all;
+    }
+
+    /** The frames of two JUnits and of the exploration would fill the console. */
+    private static void cutBelowTest(Throwable failure) {
+        StackTraceElement[] stack = failure.getStackTrace();
+        TestStack.testMethod(stack)
+                .ifPresent(method -> failure.setStackTrace(
+                        Arrays.copyOf(stack, List.of(stack).indexOf(method) + 1)));
+    }
+
+    /** A summary has no stack trace. */
+    private String place() {
+        return Causes.of(run.exception())
+                .flatMap(cause -> Stream.of(cause.getStackTrace()))
+                .filter(frame -> run.trial().isClassOfTest(frame.getClassName()))
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + " ")
+                .orElse("");
+    }
+
+    /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */
+    private Optional<String> anomaly() {
+        if (run.exception() instanceof CheckFailedError check) {
+            return story(check);
+        }
+        if (run.conclusions().ending() == Evidence.Ending.CRASHED) {
+            return String.valueOf(run.exception().getMessage()).lines().findFirst();
+        }
+        return run.baselines().first().sources().entrySet().stream()
+                .filter(any -> run.conclusions().hasWaited())
+                .flatMap(
+                        source -> Coverage.of(run.trial().world(), source.getKey(), source.getValue())
+                                .failure()
+                                .flatMap(Find::story)
+                                .stream())
+                .findFirst();
+    }
+
+    private static Optional<String> story(CheckFailedError check) {
+        return check.result().anomalies().stream()
+                .findFirst()
+                .flatMap(anomaly -> anomaly.story().lines().findFirst());
+    }
+
+    private static String firstSentence(String text) {
+        return FailureText.shortened(text.split("\\.\\s|\\.$|\\R", 2)[0]);
+    }
+}

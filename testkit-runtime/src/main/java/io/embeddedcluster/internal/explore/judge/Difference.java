@@ -1,0 +1,28 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import java.io.Serializable;
+import java.util.Locale;
+
+/**
+ * How one place differs from the runs without faults.
+ *
+ * @param words a part of a sentence, as in {@code table shipments has "coat" twice, and once without faults}
+ */
+public record Difference(Harm harm, String words) implements Serializable {
+
+    /** The kinds of differences. */
+    public enum Harm {
+        /** A topic or queue has got messages, and gets no message without faults. */
+        MOVED,
+        DOUBLED,
+        LOST,
+        WRONG,
+        /** Messages wait in a topic or queue. */
+        STUCK
+    }
+
+    @Override
+    public String toString() {
+        return words + " (" + harm.name().toLowerCase(Locale.ROOT) + ")";
+    }
+}

@@ -1,0 +1,206 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import io.embeddedcluster.internal.effect.CauseCheck;
+import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
+import io.embeddedcluster.internal.explore.record.FailureRecord;
+import io.embeddedcluster.internal.explore.record.FailureRecord.Failure;
+import io.embeddedcluster.internal.explore.record.RunRecord;
+import io.embeddedcluster.internal.explore.record.Traces;
+import io.embeddedcluster.internal.explore.record.Usual;
+import io.embeddedcluster.internal.explore.record.Waits;
+import io.embeddedcluster.internal.moment.Hit;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
+
+/** Draws the conclusions from the record of a failed run. */
+public final class FailedTest {
+    private final RunRecord run;
+    private final FailureRecord record;
+    private final Failure thrown;
+    private final FailureTimes times;
+    private final TestInput input;
+    private final Waits.End lastWait;
+    private final List<String> missingWork;
+    private final List<Difference> differences;
+
+    private FailedTest(RunRecord run, FailureRecord record) {
+        this.run = run;
+        this.record = record;
+        thrown = record.thrown();
+        times = new FailureTimes(run, record);
+        input = new TestInput(run.usual(), record.sends(), record.test().hasInstances());
+        lastWait = record.waits().endBefore(thrown.line(), run.fired().size());
+        missingWork = MissingWork.of(run);
+        differences = new UsualState(run.usual().states()).differences(run.state());
+    }
+
+    /** {@return the conclusions; empty if the run has passed} */
+    public static Optional<FailedTest> of(RunRecord run) {
+        return Optional.ofNullable(run.failure()).map(failure -> new FailedTest(run, failure));
+    }
+
+    /** {@return whether a failure stands, whatever the application does later} */
+    public static boolean isFact(Failure thrown) {
+        Ending ending = endingOf(thrown);
+        return ending == Ending.CHECK_FAILED || ending == Ending.CRASHED;
+    }
+
+    /** {@return all that the judge learns} */
+    public Evidence evidence() {
+        return evidence(mayComeFromInput());
+    }
+
+    /** {@return the same for a further run of a confirmed find, whose confirmation has shown that the faults spare the input of the test} */
+    public Evidence evidenceOfSparedInput() {
+        return evidence(false);
+    }
+
+    private Evidence evidence(boolean hasHitInput) {
+        return new Evidence(
+                Evidence.Faults.of(run),
+                ending(),
+                thrown.symptom(),
+                hasHitInput || (thrown.isFromOwnCall() && ending() != Ending.CRASHED) || isOnlyRedeliveredToTest(),
+                hasWorkedOn() || isCutOff(),
+                !missingWork.isEmpty(),
+                List.copyOf(findings().keySet()),
+                differences);
+    }
+
+    /** {@return the evidence as the user reads it} Work is not lost if the test has failed before it has asked for this work. */
+    public Evidence withoutUnaskedWork() {
+        Usual usual = run.usual();
+        LongUnaryOperator share =
+                thrown.line() < usual.lineAfterLoops() ? input.shareOfRounds() : LongUnaryOperator.identity();
+        return evidence()
+                .with(
+                        !MissingWork.of(usual, run.counts(), share).isEmpty(),
+                        new UsualState(usual.states()).differences(run.state(), input.placesWithLessInput(), share));
+    }
+
+    /** {@return the times of the failure, the faults and the steps} */
+    public FailureTimes times() {
+        return times;
+    }
+
+    /** {@return the traces in the history and on the servers} */
+    public Traces traces() {
+        return record.traces();
+    }
+
+    /** {@return the differences of the state at rest} */
+    public List<Difference> differences() {
+        return differences;
+    }
+
+    /** {@return whether the servers have given up a message during a long fault, which real servers would still keep} */
+    public boolean hasMetShortTimers() {
+        return times.hits().anyMatch(Hit::lastsLong)
+                && traces().givenUpCount() > run.usual().givenUpCount();
+    }
+
+    /** {@return the stories of the findings that only this run has, by their names} */
+    public Map<String, String> findings() {
+        Map<String, String> findings = new LinkedHashMap<>(traces().findings());
+        findings.keySet().removeAll(run.usual().findings());
+        if (missingWork.isEmpty()) {
+            times.zombieEffect().ifPresent(story -> findings.put("zombie", story));
+            times.repeatedDelivery()
+                    .ifPresent(delivery -> findings.put("repeated-delivery", "a " + delivery + " has come again"));
+            // A doubled increment leaves a wrong number, and no doubled value.
+            times.repeatedWrite()
+                    .filter(any -> differences.stream().anyMatch(each -> each.harm() == Difference.Harm.WRONG))
+                    .ifPresent(
+                            write -> findings.put("repeated-write", "a server has executed " + write + " more often"));
+        }
+        return findings;
+    }
+
+    /** {@return how the test has ended} */
+    public Ending ending() {
+        Ending known = endingOf(thrown);
+        if (known != Ending.FAILED) {
+            // Production starts a process again that has failed at its start.
+            return known == Ending.CRASHED && times.hits().anyMatch(Hit::isAtStart) ? Ending.GOT_ERROR : known;
+        }
+        if (lastWait == Waits.End.RAN_OUT) {
+            return Ending.WAIT_RAN_OUT;
+        }
+        if (thrown.isFromClient()) {
+            return Ending.GOT_ERROR;
+        }
+        // If the data is right, the test's own consumer is to blame.
+        if (lastWait == Waits.End.SLEPT_UNTIL_REST
+                || (lastWait == Waits.End.POLLED_AT_REST && !differences.isEmpty())) {
+            return Ending.FAILED_AT_REST;
+        }
+        if (lastWait == Waits.End.UNHELD && times.hasWaited()) {
+            return Ending.WAIT_RAN_OUT;
+        }
+        return times.hits().anyMatch(hit -> hit.failsCall() && !times.isAnsweredLater(hit))
+                ? Ending.GOT_ERROR
+                : Ending.FAILED;
+    }
+
+    /** {@return what the exception alone says} */
+    private static Ending endingOf(Failure thrown) {
+        Ending ofCheck = thrown.anomalies().stream().allMatch(CauseCheck.MISSING::equals)
+                ? Ending.WAIT_RAN_OUT
+                : Ending.CHECK_FAILED;
+        return switch (thrown.origin()) {
+            case TEST -> thrown.anomalies().isEmpty() ? Ending.FAILED : ofCheck;
+            case WATCHDOG -> Ending.WAIT_RAN_OUT;
+            case APPLICATION -> Ending.CRASHED;
+        };
+    }
+
+    /** {@return whether the test has waited in vain for some work} */
+    public boolean hasWaited() {
+        return ending() == Ending.WAIT_RAN_OUT || (ending() == Ending.FAILED_AT_REST && !missingWork.isEmpty());
+    }
+
+    private boolean hasWorkedOn() {
+        Long lastNanos = record.waits().lastProgressNanos();
+        return !isFact(thrown) && lastNanos != null && lastNanos - thrown.nanos() > 0;
+    }
+
+    /** The silence of an application that the test has closed during a fault says nothing. */
+    private boolean isCutOff() {
+        return !record.test().keepsApplication()
+                && run.fired().stream().anyMatch(fault -> fault.wasCutShort() || fault.wasCheckedEarly());
+    }
+
+    /** A server may deliver a message twice, and a listener of the test is not the application. */
+    private boolean isOnlyRedeliveredToTest() {
+        return (record.test().hasOnlyListenersOfTest() || lastWait == Waits.End.POLLED_AT_REST)
+                && thrown.anomalies().isEmpty()
+                && differences.isEmpty()
+                && missingWork.isEmpty();
+    }
+
+    private boolean mayComeFromInput() {
+        return Collections.disjoint(thrown.anomalies(), CauseCheck.WRONG_WITH_ANY_INPUT)
+                && (input.mayHaveHitTheTest(run.hits()) || input.mayHaveLostInput(run.hits(), missingWork));
+    }
+
+    /**
+     * {@return a text that is equal for two failures only if they leave the same work undone, after faults of the same part of the world} A lost
+     * message and a forgotten write are different bugs.
+     */
+    public String signature() {
+        boolean isStall = hasWaited();
+        return String.join(
+                "|",
+                thrown.symptom(),
+                times.hits().map(Hit::part).distinct().collect(Collectors.joining()),
+                isStall ? missingWork.stream().findFirst().orElse("") : "",
+                Boolean.toString(
+                        isStall && differences.stream().anyMatch(each -> each.harm() == Difference.Harm.STUCK)),
+                Boolean.toString(isStall && traces().hasLoss()));
+    }
+}

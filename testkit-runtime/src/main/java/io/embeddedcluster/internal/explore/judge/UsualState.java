@@ -1,0 +1,156 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import io.embeddedcluster.internal.explore.judge.Difference.Harm;
+import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.State.Kind;
+import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.history.RecordText;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares a state with the states of the runs without faults. If these states differ in the values of a place, only the number of its values counts.
+ * If they differ in this number too, the place does not count.
+ *
+ * @param samples at least one state
+ */
+public record UsualState(List<State> samples) {
+
+    private static final int MOST_DIFFERENCES = 20;
+
+    /** {@return the first difference of each kind in each place, the most telling first} */
+    public List<Difference> differences(State state) {
+        return differences(state, Set.of(), LongUnaryOperator.identity());
+    }
+
+    /**
+     * Returns the same for a test that has ended early.
+     *
+     * @param withLessInput the places whose losses do not count
+     * @param share for a number of values without faults, how many values the test has asked for in this run
+     */
+    public List<Difference> differences(State state, Set<String> withLessInput, LongUnaryOperator share) {
+        boolean hasStores = state.hasStores() && samples.stream().allMatch(State::hasStores);
+        UnaryOperator<String> naming =
+                Mask.of(samples.stream().map(sample -> sample.places().keySet()).toList());
+        List<Map<String, Place>> usual =
+                samples.stream().map(sample -> places(sample, naming)).toList();
+        List<String> excused = withLessInput.stream().map(naming).toList();
+        Map<String, Place> own = places(state, naming);
+        Map<String, Place> all = new TreeMap<>(own);
+        all.putAll(usual.get(0));
+        return all.entrySet().stream()
+                .filter(place -> hasStores || place.getValue().kind() != Kind.STORED)
+                .flatMap(place -> {
+                    String name = place.getKey();
+                    Place empty = new Place(place.getValue().kind(), 0, List.of(), 0);
+                    return compare(
+                                    name,
+                                    own.getOrDefault(name, empty),
+                                    usual.stream()
+                                            .map(sample -> sample.getOrDefault(name, empty))
+                                            .toList(),
+                                    share)
+                            .filter(each -> each.harm() != Difference.Harm.LOST || !excused.contains(name));
+                })
+                .sorted(Comparator.comparing(Difference::harm))
+                .limit(MOST_DIFFERENCES)
+                .toList();
+    }
+
+    private static Map<String, Place> places(State state, UnaryOperator<String> naming) {
+        return state.places().entrySet().stream()
+                .collect(Collectors.toMap(place -> naming.apply(place.getKey()), Map.Entry::getValue, Place::plus));
+    }
+
+    private static Stream<Difference> compare(String name, Place own, List<Place> usual, LongUnaryOperator share) {
+        long usualCount = usual.get(0).count();
+        if (usual.stream().anyMatch(place -> place.count() != usualCount)) {
+            return Stream.empty();
+        }
+        if (usualCount == 0 && own.kind() == Kind.MESSAGES) {
+            return ofCounts(name, own, 0);
+        }
+        Stream<Difference> stuck = own.waitingCount() > 0 && usual.stream().allMatch(place -> place.waitingCount() == 0)
+                ? Stream.of(new Difference(
+                        Harm.STUCK,
+                        name + " has " + number(own.waitingCount(), own.kind()) + " that no consumer has confirmed"))
+                : Stream.empty();
+        UnaryOperator<String> mask = Mask.of(usual.stream().map(Place::values).toList());
+        List<Map<String, Long>> copies =
+                usual.stream().map(place -> copies(place, mask)).distinct().toList();
+        boolean hasValues = own.hasValues() && usual.stream().allMatch(Place::hasValues) && copies.size() == 1;
+        long dueCount = share.applyAsLong(usualCount);
+        boolean hasItsShare = dueCount < usualCount
+                && (hasValues ? commonCount(copies(own, mask), copies.get(0)) : own.count()) >= dueCount;
+        Stream<Difference> ofData =
+                hasValues ? ofValues(name, copies(own, mask), copies.get(0)) : ofCounts(name, own, usualCount);
+        return Stream.concat(ofData.filter(each -> !hasItsShare || each.harm() == Harm.DOUBLED), stuck);
+    }
+
+    private static long commonCount(Map<String, Long> own, Map<String, Long> usual) {
+        return usual.entrySet().stream()
+                .mapToLong(value -> Math.min(value.getValue(), own.getOrDefault(value.getKey(), 0L)))
+                .sum();
+    }
+
+    private static Map<String, Long> copies(Place place, UnaryOperator<String> mask) {
+        return place.values().stream().collect(Collectors.groupingBy(mask, LinkedHashMap::new, Collectors.counting()));
+    }
+
+    private static Stream<Difference> ofCounts(String name, Place own, long usual) {
+        Harm ofNewPlace = own.kind() == Kind.MESSAGES ? Harm.MOVED : Harm.WRONG;
+        Harm harm = own.count() < usual ? Harm.LOST : usual == 0 ? ofNewPlace : Harm.DOUBLED;
+        return own.count() == usual
+                ? Stream.empty()
+                : Stream.of(new Difference(
+                        harm, name + " has " + number(own.count(), own.kind()) + ", and " + usual + " without faults"));
+    }
+
+    private static Stream<Difference> ofValues(String name, Map<String, Long> own, Map<String, Long> usual) {
+        Function<String, String> often =
+                value -> name + " has " + RecordText.quoted(value) + " " + times(own.getOrDefault(value, 0L)) + ", and "
+                        + times(usual.getOrDefault(value, 0L)) + " without faults";
+        Optional<String> doubled = usual.keySet().stream()
+                .filter(value -> own.getOrDefault(value, 0L) > usual.getOrDefault(value, 0L))
+                .findFirst();
+        Optional<String> lost = usual.keySet().stream()
+                .filter(value -> own.getOrDefault(value, 0L) < usual.getOrDefault(value, 0L))
+                .findFirst();
+        Optional<Difference> wrong = own.keySet().stream()
+                .filter(value -> !usual.containsKey(value))
+                .findFirst()
+                .map(value -> new Difference(
+                        Harm.WRONG,
+                        lost.map(right -> name + " has " + RecordText.quoted(value) + ", and "
+                                        + RecordText.quoted(right) + " without faults")
+                                .orElse(often.apply(value))));
+        return Stream.concat(
+                doubled.map(value -> new Difference(Harm.DOUBLED, often.apply(value))).stream(),
+                wrong
+                        .or(() -> lost.map(value -> new Difference(
+                                Harm.LOST,
+                                own.containsKey(value)
+                                        ? often.apply(value)
+                                        : name + " lacks " + RecordText.quoted(value))))
+                        .stream());
+    }
+
+    private static String times(long count) {
+        return count == 0 ? "never" : count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    }
+
+    private static String number(long count, Kind kind) {
+        return count + (kind == Kind.MESSAGES ? " message" : " value") + (count == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,317 @@
+package io.embeddedcluster.internal.explore.junit;
+
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.explore.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.explore.junit.WorkerOrders.Executed;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.way.Workers;
+import io.embeddedcluster.internal.explore.run.worker.WorkerCommand;
+import io.embeddedcluster.internal.explore.run.worker.WorkerJvm;
+import io.embeddedcluster.internal.explore.run.worker.WorkerLostException;
+import io.embeddedcluster.internal.explore.run.worker.WorkerPool;
+import io.embeddedcluster.internal.explore.run.worker.WorkerProperties;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.junit.FailureFile;
+import io.embeddedcluster.internal.junit.TestAnnotations;
+import io.embeddedcluster.internal.jvm.AgentFit;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** The workers of one explored test of JUnit. Threading: the thread of the exploration; each open run has a thread that waits for its worker. */
+final class JunitWorkers implements Workers {
+
+    /** A build tool can load these classes from its own jars. */
+    private static final List<String> OF_JUNIT = List.of(
+            "org.junit.platform.launcher.Launcher",
+            "org.junit.platform.engine.TestEngine",
+            "org.junit.jupiter.engine.JupiterTestEngine");
+
+    private static final Duration ANSWER_LIMIT = Duration.ofMinutes(1);
+    private static final int MOST_FRAMES = 30;
+
+    private final WorkerPool pool = ExploringJvm.get().pool();
+    private final ExtensionContext context;
+    private final WorkerSettings settings;
+    private final WorkerOrders.ExploredTest test;
+    private final int count;
+    private final Deque<WorkerJvm> idle = new ConcurrentLinkedDeque<>();
+    private final Set<WorkerJvm> busy = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<String> againstJumps = new AtomicReference<>("");
+    private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
+    private Optional<AgentFit> agent = Optional.empty();
+    private boolean keepsContext;
+    private List<Runnable> lentPorts = List.of();
+
+    /** Whether a run without faults has left files. */
+    private volatile boolean hasLeftFiles;
+
+    /** Whether a run without faults has passed and left no file. A library unpacks its own files only once. */
+    private volatile boolean hasPassedWithoutFiles;
+
+    JunitWorkers(ExtensionContext context, WorkerSettings settings, WorkerOrders.ExploredTest test) {
+        this.context = context;
+        this.settings = settings;
+        this.count = settings.count().orElseGet(pool::freeCount);
+        this.test = test;
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return afterAll().or(() -> Optional.of(agent().againstAgent()).filter(reason -> !reason.isEmpty()));
+    }
+
+    /** Such a method can check what all runs have left in static fields. In a worker, it could also destroy a table that later tests need. */
+    private Optional<String> afterAll() {
+        return Optional.of("the class has an @AfterAll method, which may need all runs in its JVM; if it does not, set "
+                        + WorkerSettings.WORKERS)
+                .filter(any -> test.keepsClass() && TestAnnotations.hasAfterAll(context));
+    }
+
+    private AgentFit agent() {
+        agent = agent.or(() -> Optional.of(askFirstWorker()));
+        return agent.orElseThrow();
+    }
+
+    /** The worker then serves the first run, unless its agent lacks something. */
+    private AgentFit askFirstWorker() {
+        try {
+            WorkerJvm worker = pool.take(command(context, settings.skipsTime()));
+            idle.add(worker);
+            AgentFit fit = (AgentFit) worker.order(new WorkerOrders.ShowAgent(), question -> "", ANSWER_LIMIT);
+            if (!fit.equals(AgentFit.WHOLE)) {
+                discard();
+            }
+            return fit;
+        } catch (WorkerLostException lost) {
+            // The first run meets the same problem, and reports it.
+            discard();
+            return AgentFit.WHOLE;
+        }
+    }
+
+    @Override
+    public int count() {
+        return count;
+    }
+
+    @Override
+    public boolean isCountGiven() {
+        return settings.count().isPresent();
+    }
+
+    @Override
+    public boolean maySkipTime() {
+        return settings.skipsTime() && agent().againstJumps().isEmpty();
+    }
+
+    @Override
+    public Runner runner(boolean skipsTime) {
+        WorkerCommand command = command(context, skipsTime);
+        return new Runner() {
+            @Override
+            public CompletableFuture<Outcome> begin(Run run, long seed) {
+                return JunitWorkers.this.begin(
+                        command, new Execute(test, run, seed, false, keepsContext), new CountDownLatch(0));
+            }
+
+            @Override
+            public List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
+                CountDownLatch meeting = new CountDownLatch(runs.size());
+                return runs.stream()
+                        .map(run ->
+                                JunitWorkers.this.begin(command, new Execute(test, run, seed, true, false), meeting))
+                        .toList();
+            }
+        };
+    }
+
+    /** Starts the first worker of a later exploration, unless a worker is idle. */
+    static void startEarly(ExtensionContext context) {
+        try {
+            WorkerSettings settings = WorkerSettings.of(key -> JunitExploration.setting(context, key));
+            if (settings.hasWorkers()) {
+                WorkerPool pool = ExploringJvm.get().pool();
+                pool.giveBack(pool.take(command(context, settings.skipsTime())));
+            }
+        } catch (WorkerLostException | IllegalArgumentException problem) {
+            // The exploration meets the same problem, and reports it.
+        }
+    }
+
+    private static WorkerCommand command(ExtensionContext context, boolean skipsTime) {
+        List<Class<?>> needed = Stream.concat(
+                        Stream.of(context.getRequiredTestClass()),
+                        OF_JUNIT.stream().flatMap(name -> ReflectionSupport.tryToLoadClass(name).toOptional().stream()))
+                .toList();
+        return WorkerCommand.of(WorkerMain.class, needed, skipsTime);
+    }
+
+    private CompletableFuture<Outcome> begin(WorkerCommand command, Execute order, CountDownLatch meeting) {
+        borrowPorts(command);
+        CompletableFuture<Outcome> end;
+        try {
+            Optional<WorkerJvm> warm =
+                    idle.stream().filter(each -> each.command().equals(command)).findFirst();
+            WorkerJvm worker = warm.isPresent() && idle.remove(warm.get()) ? warm.get() : pool.take(command);
+            busy.add(worker);
+            end = CompletableFuture.supplyAsync(() -> execute(worker, order, meeting), work -> {
+                Thread thread = new Thread(work, "embedded-cluster-run");
+                thread.setDaemon(true);
+                thread.start();
+            });
+        } catch (WorkerLostException lost) {
+            end = CompletableFuture.completedFuture(Outcome.lost(String.valueOf(lost.getMessage())));
+        }
+        return end.whenComplete((outcome, problem) -> meeting.countDown());
+    }
+
+    /** No other test runs beside the exploration of an undeclared cluster. An idle worker of another kind would keep the ports. */
+    private void borrowPorts(WorkerCommand command) {
+        if (!lentPorts.isEmpty()
+                && busy.isEmpty()
+                && idle.stream().anyMatch(worker -> !worker.command().equals(command))) {
+            discard();
+        }
+        if (lentPorts.isEmpty() && test.undeclared() != UndeclaredRun.Mode.IGNORED) {
+            lentPorts = Bridge.lasting().lendFixedPorts();
+        }
+    }
+
+    private Outcome execute(WorkerJvm worker, Execute order, CountDownLatch meeting) {
+        Duration limit = order.run().limit();
+        boolean isUsable = false;
+        try {
+            Serializable answer = worker.order(order, question -> reply(question, meeting, limit), limit);
+            if (answer instanceof WorkerOrders.Hangs hangs) {
+                printOutput(order.run(), worker, hangs.stack());
+                return Outcome.lost("its test has not ended, although its worker has skipped a long time");
+            }
+            Executed executed = (Executed) answer;
+            againstJumps.compareAndSet("", executed.obstacle());
+            againstKeeping.compareAndSet("", executed.againstKeeping());
+            unrestored.addAll(executed.unrestored());
+            if (!order.run().hasFaults()) {
+                noteFiles(executed);
+            }
+            if (executed.outcome().isReported()) {
+                System.out.print(
+                        FailureFile.writeOutput(context, order.run().name(), String.join("\n", worker.output())));
+            } else if (executed.outcome().report().isPresent()) {
+                printOutput(order.run(), worker, List.of());
+            }
+            isUsable = !executed.isSpoiled() && executed.outcome().leavesWorkerUsable(order.run());
+            return executed.outcome();
+        } catch (WorkerLostException lost) {
+            printOutput(order.run(), worker, List.of());
+            return Outcome.lost(String.valueOf(lost.getMessage()));
+        } finally {
+            if (busy.remove(worker) && isUsable) {
+                idle.addFirst(worker);
+            } else {
+                pool.end(List.of(worker));
+            }
+        }
+    }
+
+    private void noteFiles(Executed executed) {
+        if (executed.hasTemporaryFiles()) {
+            hasLeftFiles = true;
+        } else if (executed.outcome().hasPassed()) {
+            hasPassedWithoutFiles = true;
+        }
+    }
+
+    private Serializable reply(Serializable question, CountDownLatch meeting, Duration limit) {
+        if (question instanceof WorkerOrders.Parameter parameter) {
+            return new ArrayList<>(
+                    context.getConfigurationParameter(parameter.key()).stream().toList());
+        }
+        meeting.countDown();
+        return UninterruptibleWait.on(meeting, limit);
+    }
+
+    private static void printOutput(Run run, WorkerJvm worker, List<StackTraceElement> stack) {
+        List<String> lines = Stream.concat(
+                        worker.output().stream(),
+                        stack.stream().limit(MOST_FRAMES).map(frame -> "\tat " + frame))
+                .toList();
+        if (!lines.isEmpty()) {
+            System.out.println(
+                    "The last output of the worker in the run \"" + run.name() + "\":\n" + String.join("\n", lines));
+        }
+    }
+
+    @Override
+    public void keepContexts() {
+        keepsContext = settings.keepsContext();
+    }
+
+    @Override
+    public List<String> remarks() {
+        return Stream.of(
+                        remark(
+                                "The workers cannot skip idle time",
+                                agent.orElse(AgentFit.WHOLE).againstJumps()),
+                        remark("The workers could not skip all idle time", againstJumps.get()),
+                        remark("Each case needs a new application context", againstKeeping.get()))
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    private static Stream<String> remark(String fact, @Nullable String reason) {
+        return Stream.ofNullable(reason).filter(text -> !text.isEmpty()).map(text -> fact + ", because " + text + ".");
+    }
+
+    @Override
+    public List<String> unrestored() {
+        return List.copyOf(unrestored);
+    }
+
+    @Override
+    public boolean differFromOwnJvm() {
+        return (hasLeftFiles && !hasPassedWithoutFiles) || WorkerProperties.differ();
+    }
+
+    @Override
+    public void discard() {
+        List<WorkerJvm> all = Stream.concat(idle.stream(), busy.stream()).toList();
+        idle.clear();
+        busy.clear();
+        pool.end(all);
+        List<Runnable> returns = lentPorts;
+        lentPorts = List.of();
+        returns.forEach(Runnable::run);
+    }
+
+    @Override
+    public void keep() {
+        for (WorkerJvm worker = idle.poll(); worker != null; worker = idle.poll()) {
+            try {
+                Serializable unusedAnswer = worker.order(
+                        new WorkerOrders.EndTest(),
+                        question -> reply(question, new CountDownLatch(0), ANSWER_LIMIT),
+                        ANSWER_LIMIT);
+                pool.giveBack(worker);
+            } catch (WorkerLostException lost) {
+                pool.end(List.of(worker));
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.embeddedcluster.internal.explore.junit;
+
+import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
+import io.embeddedcluster.internal.jvm.LoadedAgent;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** Executes the runs of one exploration in the JVM of the test. Threading: the thread of the exploration. */
+final class OwnJvmRunner implements Runner {
+    private final ExtensionContext test;
+    private final Execution execution;
+    private final boolean isAlone;
+    private Optional<LoadedAgent> agent = Optional.empty();
+    private Optional<String> againstAgent = Optional.empty();
+
+    /** Lets JUnit execute one run. */
+    interface Execution {
+        CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent);
+    }
+
+    /** @param isAlone whether no other test runs meanwhile; the agent would mix the calls of such a test with the calls of the run */
+    OwnJvmRunner(ExtensionContext test, boolean isAlone, Execution execution) {
+        this.test = test;
+        this.isAlone = isAlone;
+        this.execution = execution;
+    }
+
+    /** Executes a run without the old stores of Kafka Streams, unless other tests can start Streams meanwhile. */
+    static <T> T withoutOldStores(ExtensionContext test, Supplier<T> run) {
+        return ExploreSwitch.isParallel(test) ? run.get() : StreamsDefault.inNewFolder(run);
+    }
+
+    /** Executes a run, and undoes it in the databases of containers, unless other tests can use them meanwhile. */
+    static <T> T undoAfter(boolean isAlone, Supplier<T> run) {
+        return isAlone ? Bridge.data().undoAfter(run) : run.get();
+    }
+
+    @Override
+    public CompletableFuture<Outcome> begin(Run run, long seed) {
+        return withoutOldStores(test, () -> execution.begin(run, seed, agent));
+    }
+
+    @Override
+    public void watchCalls() {
+        if (!isAlone) {
+            againstAgent = Optional.of("JUnit runs tests in parallel in this JVM");
+        } else {
+            try {
+                agent = Optional.of(ExploringJvm.get().attachment.agent());
+            } catch (IOException refusal) {
+                againstAgent = Optional.of(String.valueOf(refusal.getMessage()));
+            }
+        }
+    }
+
+    @Override
+    public List<String> remarks() {
+        return againstAgent.stream()
+                .map(reason -> "The testkit sees only the calls in which the test's own thread waits, because " + reason
+                        + ". So a fault can hit other sends of the test.")
+                .toList();
+    }
+}

@@ -1,0 +1,56 @@
+package io.embeddedcluster.internal.explore.junit;
+
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.jvm.LoadedAgent;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+
+/** One run of an exploration as an invocation of a test template. Threading: JUnit can execute it on another thread. */
+final class RunInvocation extends WatchedInvocation implements LifecycleMethodExecutionExceptionHandler {
+
+    private final Run run;
+    private final Optional<LoadedAgent> agent;
+    private final Runnable beforeTest;
+
+    /** @param beforeTest runs after the setup of the test */
+    RunInvocation(Run run, Optional<LoadedAgent> agent, Runnable beforeTest) {
+        super(run.name());
+        this.run = run;
+        this.agent = agent;
+        this.beforeTest = beforeTest;
+    }
+
+    /** {@return the outcome of the run, after JUnit has got the invocation} */
+    CompletableFuture<Outcome> outcome(boolean isParallel) {
+        return end(isParallel)
+                .thenApply(ended -> otherFailure().isPresent() ? run.outcome().withFailedCleanup() : run.outcome());
+    }
+
+    /** {@return the report of the bug that this run has confirmed} */
+    Optional<Throwable> find() {
+        return failure().filter(any -> run.outcome().isReported());
+    }
+
+    /** {@return a failure that the run has not judged} */
+    Optional<Throwable> otherFailure() {
+        return failure().filter(any -> !run.outcome().isReported());
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        beforeTest.run();
+        new JunitTrial(test, context, agent).begin(run);
+    }
+
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw JunitTrial.afterFailedCleanup(run, failure);
+    }
+}

@@ -1,0 +1,158 @@
+package io.embeddedcluster.internal.explore.junit;
+
+import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
+import io.embeddedcluster.internal.edge.AnswerVerdict;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestRule;
+import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.fault.RunningClusters.Member;
+import io.embeddedcluster.internal.junit.StoredResource;
+import io.embeddedcluster.internal.junit.TestWorlds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
+
+/**
+ * The undeclared clusters that an ordinary test has used, and its application.
+ *
+ * @param members each has got a request that is a moment
+ * @param hasIdleMethod whether all these requests have come in the setup
+ *
+ */
+record UsedClusters(List<Member> members, Optional<HostedApplication> application, boolean hasIdleMethod) {
+    static final UsedClusters NONE = new UsedClusters(List.of(), Optional.empty(), false);
+
+    private static final Namespace NAMESPACE = Namespace.create(UsedClusters.class);
+
+    /** Notes the clusters that get requests, until it closes. Threading: any thread but an event loop. */
+    static final class Watch implements AutoCloseable {
+        private final Set<Member> used = ConcurrentHashMap.newKeySet();
+        private final Queue<Runnable> removals = new ConcurrentLinkedQueue<>();
+
+        Watch() {
+            removals.add(RunningClusters.watch(this::add));
+            RunningClusters.all().forEach(this::add);
+        }
+
+        private void add(Member member) {
+            if (member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)) {
+                removals.add(member.engine().edges().install("the use of the cluster", node -> noting(member, used)));
+            } else {
+                used.add(member);
+            }
+        }
+
+        List<Member> members() {
+            return List.copyOf(used);
+        }
+
+        @Override
+        public void close() {
+            for (Runnable removal = removals.poll(); removal != null; removal = removals.poll()) {
+                removal.run();
+            }
+        }
+    }
+
+    /** Begins to watch the setup of a class or of a test, unless this has begun. The next test method ends the watch. */
+    static void watchSetUp(ExtensionContext context) {
+        ExtensionContext.Store store = context.getStore(NAMESPACE);
+        store.getOrComputeIfAbsent(context.getUniqueId(), any -> {
+            Watch watch = new Watch();
+            store.put(watch, new StoredResource(watch));
+            return watch;
+        });
+    }
+
+    private static List<Member> endSetUp(ExtensionContext test) {
+        List<Watch> watches = Stream.iterate(
+                        test, Objects::nonNull, context -> context.getParent().orElse(null))
+                .flatMap(context -> Stream.ofNullable(test.getStore(NAMESPACE).get(context.getUniqueId(), Watch.class)))
+                .toList();
+        watches.forEach(Watch::close);
+        return watches.stream().flatMap(watch -> watch.members().stream()).toList();
+    }
+
+    /** Executes a test method, and notes what it uses. If the method uses no cluster, its application can have done all its work in the setup. */
+    static void watch(Invocation<Void> test, ExtensionContext context) throws Throwable {
+        Watch watch = new Watch();
+        List<Member> ofSetUp = endSetUp(context);
+        if (!RunningClusters.all().isEmpty()) {
+            JunitWorkers.startEarly(context);
+        }
+
+        try (watch) {
+            test.proceed();
+        } finally {
+            List<Member> used = new ArrayList<>(watch.members());
+            if (!TestWorlds.declarations(context).isEmpty()) {
+                used.removeIf(UsedClusters::isDatabase);
+            } else if (used.stream().allMatch(UsedClusters::isDatabase)) {
+                used.addAll(ofSetUp);
+            }
+            context.getStore(NAMESPACE)
+                    .put(
+                            UsedClusters.class,
+                            new UsedClusters(
+                                    used,
+                                    HostedApplication.ofThisThread(),
+                                    watch.members().isEmpty()));
+        }
+    }
+
+    private static boolean isDatabase(Member member) {
+        return member.engine().isAutomatic();
+    }
+
+    /** An idle consumer of another test also asks for messages. */
+    private static RequestRule noting(Member member, Set<Member> used) {
+        SystemTraffic traffic = ClusterParts.of(member.cluster()).traffic();
+        return new RequestRule() {
+            @Override
+            public AnswerVerdict onAnswer(EdgeRequest request) {
+                RequestRole role = traffic.role(request.api());
+                if (!request.isFromNode()
+                        && role != RequestRole.NONE
+                        && !(role == RequestRole.RECEIVES && request.isInVain())) {
+                    used.add(member);
+                }
+                return AnswerVerdict.PASS;
+            }
+        };
+    }
+
+    /** {@return what the method of a test has used; nothing if {@link #watch} has not executed it} */
+    static UsedClusters of(ExtensionContext test) {
+        return Objects.requireNonNullElse(test.getStore(NAMESPACE).get(UsedClusters.class, UsedClusters.class), NONE);
+    }
+
+    /** {@return the ways in which the runs can treat these clusters, the best way first} Ask when the class of the test has ended. */
+    List<UndeclaredRun.Mode> modes() {
+        if (!members.isEmpty() && members.stream().allMatch(UsedClusters::isDatabase)) {
+            return List.of(UndeclaredRun.Mode.DATABASES);
+        }
+        List<Member> lasting = members.stream()
+                .filter(member -> !isDatabase(member))
+                .filter(RunningClusters.all()::contains)
+                .toList();
+        if (lasting.isEmpty()) {
+            return List.of(members.isEmpty() ? UndeclaredRun.Mode.IGNORED : UndeclaredRun.Mode.ONLY_NEW);
+        }
+        return lasting.stream().anyMatch(UndeclaredRun::canRenew)
+                ? List.of(UndeclaredRun.Mode.RENEWED, UndeclaredRun.Mode.KEPT)
+                : List.of(UndeclaredRun.Mode.KEPT);
+    }
+}

@@ -1,0 +1,83 @@
+package io.embeddedcluster.internal.explore.plan.agenda;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.Case;
+import io.embeddedcluster.internal.explore.plan.Plan;
+import io.embeddedcluster.internal.explore.plan.Timing;
+import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The cases of a plan that the settings want.
+ *
+ * @param sparesSetUp whether the test has stores that the testkit does not restore. A setup that a fault ends half-way would let the cleanup put
+ *     back what the setup has never saved
+ */
+public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean sparesSetUp) {
+
+    /** {@return the wanted part of the plan} */
+    public Plan plan() {
+        return new Plan(whole.cases(), spec.endsWithPlan() ? List.of() : whole.further())
+                .only(planned -> isHarmless(planned) && isWantedInShard(planned));
+    }
+
+    /** {@return whether the search may add this case with a second fault} */
+    public boolean wantsPair(Case pair, LaterMoments.SecondFault second) {
+        return timing.allows(second) && (second.isOnErrorPath() || !spec.endsWithPlan()) && isWanted(pair);
+    }
+
+    /** {@return the wanted part of {@link Plan#spared}} */
+    public Stream<Case> spared(Baselines baselines) {
+        return Plan.spared(baselines, timing).stream().filter(this::isWantedInShard);
+    }
+
+    /** {@return the faults that have no chance, with the reason} */
+    public Optional<String> untriedKind() {
+        return Optional.of(
+                        "faults before the test method, because the test has stores that the testkit does not restore")
+                .filter(any -> !whole.all().allMatch(this::isHarmless));
+    }
+
+    /** {@return a sentence for each fault that would apply, and that the user has not asked for} */
+    public Stream<String> remarksOnUnrequestedFaults() {
+        return unrequested()
+                .filter(name -> whole.all().anyMatch(planned -> planned.faults().equals(name)))
+                .map(name -> "Only some deployments have the fault " + name + ". To try it, set " + ExplorationSpec.ALSO
+                        + "=" + name + ".");
+    }
+
+    /** {@return a sentence with the names that the user leaves out, and that this test does not have} */
+    public Optional<String> remarkOnIdleExceptions() {
+        List<String> idle = spec.exceptAnywhere().stream()
+                .filter(name -> whole.all().noneMatch(planned -> Plan.isNamed(planned, name)))
+                .toList();
+        return Optional.of("This test has no fault or moment for these names of " + ExplorationSpec.EXCEPT + ": "
+                        + String.join(", ", idle) + ".")
+                .filter(any -> !idle.isEmpty());
+    }
+
+    private boolean isHarmless(Case planned) {
+        return !sparesSetUp || !planned.isInSetUp();
+    }
+
+    private boolean isWantedInShard(Case planned) {
+        return spec.shard().has(planned) && isWanted(planned);
+    }
+
+    private Stream<String> unrequested() {
+        return FaultType.ON_REQUEST.stream().filter(name -> !spec.also().contains(name));
+    }
+
+    private boolean isWanted(Case planned) {
+        return spec.caseNames().test(planned.name())
+                && unrequested()
+                        .noneMatch(name -> planned.aims().stream()
+                                .anyMatch(aim -> aim.fault().equals(name)))
+                && Stream.concat(spec.except().stream(), spec.exceptAnywhere().stream())
+                        .noneMatch(name -> Plan.isNamed(planned, name));
+    }
+}

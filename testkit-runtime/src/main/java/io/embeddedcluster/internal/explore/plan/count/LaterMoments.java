@@ -1,0 +1,153 @@
+package io.embeddedcluster.internal.explore.plan.count;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.internal.moment.Occurrence;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds the places for a second fault in a run with one fault: the error paths of the application, and its reconnects. Threading: any thread. */
+public final class LaterMoments implements Moments.Listener, AutoCloseable {
+
+    private static final int MOST_NAMES = 2_000;
+    private static final int MOST_PLACES = 40;
+
+    /**
+     * A fault that could have come after the first fault.
+     *
+     * @param isOnErrorPath whether no run without faults has the moment
+     */
+    public record SecondFault(ArmedFault.Aim aim, boolean isOnErrorPath, boolean needsSkippedTime)
+            implements Serializable {}
+
+    private record Place(String moment, FaultType.Side side) {}
+
+    private record Call(Occurrence occurrence, int number) {}
+
+    private final Moments moments;
+    private final ArmedFault.Aim aim;
+    private final ArmedFault first;
+    private final BiPredicate<String, Occurrence> isUsual;
+    private final Map<Place, Integer> counts = new HashMap<>();
+    private final Map<FaultType.Side, Integer> countsOfAim = new EnumMap<>(FaultType.Side.class);
+    private final Map<Place, Call> later = new LinkedHashMap<>();
+    private Optional<SecondFault> again = Optional.empty();
+    private Optional<SecondFault> kill = Optional.empty();
+    private Runnable removal = () -> {};
+
+    private LaterMoments(
+            Moments moments, ArmedFault.Aim aim, ArmedFault first, BiPredicate<String, Occurrence> isUsual) {
+        this.moments = moments;
+        this.aim = aim;
+        this.first = first;
+        this.isUsual = isUsual;
+    }
+
+    /**
+     * Begins to listen. Arm the fault afterwards.
+     *
+     * @param isUsual whether a run without faults has the moment of an occurrence
+     */
+    public static LaterMoments begin(
+            Moments moments, ArmedFault.Aim aim, ArmedFault first, BiPredicate<String, Occurrence> isUsual) {
+        LaterMoments listener = new LaterMoments(moments, aim, first, isUsual);
+        listener.removal = moments.listen(listener);
+        return listener;
+    }
+
+    @Override
+    public synchronized Optional<Verdict> at(Occurrence occurrence) {
+        if (occurrence.isOf(aim.moment())) {
+            noteRepetition(occurrence);
+        }
+        if (counts.size() < MOST_NAMES
+                && occurrence.instance().isEmpty() == moments.applications().isEmpty()) {
+            // The reconnects of a client are alike, whatever their subjects are.
+            Stream<String> names =
+                    occurrence.isWork() && !occurrence.request().subjects().isEmpty()
+                            ? occurrence.subjects().stream()
+                                    .map(occurrence::nameForAnyClient)
+                                    .distinct()
+                            : Stream.of(occurrence.widestName());
+            names.forEach(name -> note(new Place(name, occurrence.side()), occurrence));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Verdict> besideWork(Occurrence occurrence) {
+        return at(occurrence);
+    }
+
+    private void noteRepetition(Occurrence occurrence) {
+        FaultType.Side side = occurrence.side();
+        int number = countsOfAim.merge(side, 1, Integer::sum);
+        if (kill.isEmpty()
+                && first.hasEnded()
+                && side == FaultType.Side.AFTER
+                && occurrence.isWork()
+                && occurrence.instance().isPresent()) {
+            // After a recovery, only the memory of the application may still have some work.
+            kill = first.hit()
+                    .filter(hit -> !hit.strikesApplication() && !hit.lastsLong())
+                    .map(hit -> new SecondFault(
+                            new ArmedFault.Aim(aim.moment(), number, "kill-instance-after"), false, false));
+        }
+        if (again.isEmpty() && first.hasEnded()) {
+            again = first.hit()
+                    .filter(hit -> hit.call().side() == side && !hit.lastsLong())
+                    .map(hit -> new SecondFault(
+                            new ArmedFault.Aim(aim.moment(), number, aim.fault()), false, hit.isAtStart()));
+        }
+    }
+
+    private void note(Place place, Occurrence occurrence) {
+        int number = counts.merge(place, 1, Integer::sum);
+        if (first.hit().isPresent()
+                && later.size() < MOST_PLACES
+                && (!occurrence.isWork() || !isUsual.test(place.moment(), occurrence))) {
+            later.putIfAbsent(place, new Call(occurrence, number));
+        }
+    }
+
+    /** {@return the faults at the first call of each later moment, and after the end of the first fault, a kill and this fault once more} The clusters must still run. */
+    public List<SecondFault> secondFaults() {
+        Map<Place, Call> places;
+        List<SecondFault> faults = new ArrayList<>();
+        synchronized (this) {
+            places = new LinkedHashMap<>(later);
+            kill.ifPresent(faults::add);
+            again.ifPresent(faults::add);
+        }
+        if (!places.isEmpty()) {
+            Function<Occurrence, List<MomentCounts.Option>> options = MomentCounts.Option.at(moments);
+            places.forEach((place, call) -> options.apply(call.occurrence()).stream()
+                    .filter(option -> option.side() == place.side()
+                            && !option.traits().contains(FaultType.Trait.ONLY_IN_REAL_TIME)
+                            && (call.occurrence().isWork() || !option.lastsLong()))
+                    .sorted(Comparator.comparingInt(MomentCounts.Option::rank))
+                    .forEach(option -> faults.add(new SecondFault(
+                            new ArmedFault.Aim(place.moment(), call.number(), option.name()),
+                            call.occurrence().isWork(),
+                            option.lastsLong() || !call.occurrence().isWork()))));
+        }
+        return faults;
+    }
+
+    @Override
+    public void close() {
+        removal.run();
+    }
+}

@@ -1,0 +1,100 @@
+package io.embeddedcluster.internal.explore.record;
+
+import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.explore.record.State.Kind;
+import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.history.IncompleteHistoryException;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the {@link State} of a run. Its servers must still run. */
+public final class StateReader {
+
+    private static final int MOST_VALUES = 1_000;
+
+    private final JoinedWorld world;
+    private final Map<String, Place> places = new TreeMap<>();
+    private final Map<String, List<String>> messages;
+    private final Map<String, List<String>> effects;
+    private boolean hasStores = true;
+
+    private StateReader(JoinedWorld world) {
+        this.world = world;
+        messages = unlessTooLong(world.timeline()::stories)
+                .filter(story -> story.isStored() && !story.contents().isEmpty())
+                .collect(Collectors.groupingBy(
+                        MessageStory::place,
+                        Collectors.mapping(
+                                story -> story.contents().stream().distinct().collect(Collectors.joining(", ")),
+                                Collectors.toList())));
+        effects = unlessTooLong(world.members().get(0).engine().effects()::all)
+                .limit(MOST_VALUES)
+                .collect(Collectors.groupingBy(
+                        ReportedEffect::list, Collectors.mapping(ReportedEffect::value, Collectors.toList())));
+    }
+
+    /** {@return the present state} */
+    public static State read(JoinedWorld world, StepLog log) {
+        StateReader reader = new StateReader(world);
+        List<StepLog.Kind> steps = log.kinds();
+        world.members().forEach(member -> reader.addMember(member, steps));
+        steps.stream().filter(StepLog.Kind::isEffect).forEach(reader::addEffects);
+        return new State(reader.places, reader.hasStores);
+    }
+
+    private static <T> Stream<T> unlessTooLong(Supplier<List<T>> history) {
+        try {
+            return history.get().stream();
+        } catch (IncompleteHistoryException tooLong) {
+            return Stream.empty();
+        }
+    }
+
+    /** If a system counts no messages, its sends stand for them. */
+    private void addMember(ClusterParts member, List<StepLog.Kind> steps) {
+        Map<String, MessageCounts> counts = world.messageCounts(member);
+        counts.forEach((name, count) -> add(
+                name,
+                new Place(
+                        Kind.MESSAGES,
+                        count.storedCount(),
+                        messages.getOrDefault(withoutKind(name), List.of()),
+                        count.waitingCount())));
+        steps.stream()
+                .filter(step -> counts.isEmpty()
+                        && step.system().equals(member.name())
+                        && step.isWork()
+                        && step.role() == RequestRole.SENDS)
+                .forEach(send ->
+                        add("the target of " + send.name(), new Place(Kind.MESSAGES, send.count(), List.of(), 0)));
+        Optional<Map<String, List<String>>> stored = member.data().values();
+        hasStores &= stored.isPresent();
+        stored.orElse(Map.of()).forEach((name, values) -> add(name, Place.stored(values)));
+    }
+
+    private void addEffects(StepLog.Kind steps) {
+        String list = withoutKind(steps.name());
+        List<String> values = effects.getOrDefault(list, List.of());
+        add("list " + list, new Place(Kind.EFFECTS, Math.max(steps.count(), values.size()), values, 0));
+    }
+
+    private static String withoutKind(String name) {
+        return name.substring(name.indexOf(' ') + 1);
+    }
+
+    private void add(String name, Place place) {
+        if (place.count() > 0) {
+            places.merge(name, place, Place::plus);
+        }
+    }
+}

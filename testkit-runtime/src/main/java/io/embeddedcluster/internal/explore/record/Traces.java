@@ -1,0 +1,70 @@
+package io.embeddedcluster.internal.explore.record;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.moment.Occurrence;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.io.Serializable;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The traces of one run in the history and on the servers.
+ *
+ * @param findings the story of the first finding of each name and subject, the oldest first; then lost updates and scattered keys
+ * @param facts what the servers know about undone work
+ * @param givenUpCount the messages that the servers have given up after their short timers
+ */
+public record Traces(Map<String, String> findings, List<String> facts, long givenUpCount) implements Serializable {
+
+    /** {@return the traces of a world that is still open} */
+    public static Traces of(JoinedWorld world, StepLog log) {
+        Set<String> ofChecks = world.members().get(0).engine().effects().findings().stream()
+                .map(Finding::story)
+                .collect(Collectors.toSet());
+        Map<String, String> findings = firstOfEachKind(world.members().stream()
+                .flatMap(member -> world.timeline().findingsOf(member, true).stream())
+                .filter(finding -> finding.status() != Finding.Status.UNKNOWN && !ofChecks.contains(finding.story()))
+                .toList());
+        findings.putAll(log.staleWrites());
+        world.members()
+                .forEach(member -> member.data()
+                        .scatteredKeys()
+                        .forEach((topic, story) -> findings.put("scattered-key " + Occurrence.general(topic), story)));
+        return new Traces(
+                findings,
+                world.members().stream()
+                        .flatMap(member -> member.data().factsForCauses().stream())
+                        .toList(),
+                world.members().stream()
+                        .mapToLong(member -> member.data().givenUpCount())
+                        .sum());
+    }
+
+    /** A consumer can have handled the first lost message before the loss, so its story says if further messages are lost. */
+    static Map<String, String> firstOfEachKind(List<Finding> all) {
+        return all.stream()
+                .sorted(Comparator.comparingLong(Finding::endMicros))
+                .collect(Collectors.groupingBy(
+                        finding -> finding.name() + " " + Occurrence.general(finding.subject()),
+                        LinkedHashMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), Traces::firstStory)));
+    }
+
+    private static String firstStory(List<Finding> ofOneKind) {
+        Finding first = ofOneKind.get(0);
+        return first.story() + (isLoss(first.name()) && ofOneKind.size() > 1 ? " (one of several losses)" : "");
+    }
+
+    /** {@return whether the history has lost an acknowledged write or message} */
+    public boolean hasLoss() {
+        return findings.keySet().stream().anyMatch(Traces::isLoss);
+    }
+
+    private static boolean isLoss(String name) {
+        return name.startsWith("lost-");
+    }
+}

@@ -1,0 +1,48 @@
+package io.embeddedcluster.internal.explore.record;
+
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the two runs without faults have observed.
+ *
+ * @param works of each run: its counts at rest, and what was due when its test method ended
+ * @param background the steps, topics and queues that an idle application still adds to; null if no run had the time to learn them
+ * @param findings the names of the findings in the histories
+ * @param givenUpCount as in {@link Traces}; the lower number of the runs
+ * @param states the different states at rest
+ * @param gap the longest time without progress; the lower time of the runs, because a slow start of one run must not count
+ * @param inputCount how many requests with input of the test the servers have handled
+ * @param lineAfterLoops from which on the test method has surely left each loop in which it sends and waits; zero without such a loop
+ */
+public record Usual(
+        List<Work> works,
+        @Nullable Set<String> background,
+        Set<String> findings,
+        long givenUpCount,
+        List<State> states,
+        Duration gap,
+        OwnCalls ownCalls,
+        int inputCount,
+        int lineAfterLoops)
+        implements Serializable {
+
+    /** {@return the kinds of work that a complete run has, in the order of their first steps} */
+    public Set<String> dueKinds() {
+        return works.get(works.size() - 1).due().keySet();
+    }
+
+    /** {@return how often a kind of step has come in each run} */
+    public IntSummaryStatistics countsOf(String kind) {
+        return works.stream().mapToInt(work -> work.count(kind)).summaryStatistics();
+    }
+
+    /** {@return whether an idle application adds to this kind of step, topic or queue} */
+    public boolean isBackground(String name) {
+        return background != null && background.contains(name);
+    }
+}

@@ -1,0 +1,47 @@
+package io.embeddedcluster.internal.explore.record;
+
+import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.moment.Occurrence;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.io.Serializable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Counts the steps of one run.
+ *
+ * @param counts by the name of their kind; also the messages of each topic and queue
+ * @param due for each kind of write, delivery and effect, how many steps a complete run has at least; in the order of their first steps
+ */
+public record Work(Map<String, Integer> counts, Map<String, Integer> due) implements Serializable {
+
+    /** Batches and rollbacks change the number of some steps, so only the first of these steps is due. */
+    public static Work of(JoinedWorld world, StepLog log) {
+        List<ClusterParts> counting = world.members().stream()
+                .filter(member -> !world.messageCounts(member).isEmpty())
+                .toList();
+        Work work = new Work(new LinkedHashMap<>(), new LinkedHashMap<>());
+        for (StepLog.Kind kind : log.kinds()) {
+            work.counts.put(kind.name(), kind.count());
+            boolean isBatched = kind.role() == RequestRole.RECEIVES
+                    || (kind.role() == RequestRole.SENDS
+                            && counting.stream().map(ClusterParts::name).anyMatch(kind.system()::equals));
+            if (kind.isWork()) {
+                work.due.put(kind.name(), isBatched || kind.awaitsCommit() ? 1 : kind.count());
+            }
+        }
+        counting.forEach(member -> world.messageCounts(member)
+                .forEach((name, messages) -> Stream.of(work.counts, work.due)
+                        .forEach(all ->
+                                all.merge(Occurrence.general(name), (int) messages.storedCount(), Integer::sum))));
+        return work;
+    }
+
+    /** {@return how often a kind of step has come} */
+    public int count(String kind) {
+        return counts.getOrDefault(kind, 0);
+    }
+}

@@ -1,0 +1,49 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.engine.Causes;
+import io.embeddedcluster.world.ClusterStateException;
+import java.util.stream.Collectors;
+
+/** Puts a failure into words. */
+public final class FailureText {
+    private static final int MOST_CHARS = 300;
+
+    private FailureText() {}
+
+    /** {@return the message of a failed assertion or wait; for another exception, also its type} */
+    public static String words(Throwable failure) {
+        boolean speaksForItself = failure instanceof AssertionError
+                || failure instanceof ClusterStateException
+                || failure instanceof Dismissal;
+        return (speaksForItself ? String.valueOf(failure.getMessage()) : failure.toString()).strip();
+    }
+
+    /** {@return a failure in one line} A library for waits wraps the last failed assertion in a text that begins with the name of a lambda. */
+    public static String consequence(Throwable exception) {
+        Throwable told = !(exception instanceof AssertionError) && exception.getCause() instanceof AssertionError wrong
+                ? wrong
+                : exception;
+        String line = (told instanceof AssertionError
+                        ? words(told)
+                        : words(told).lines().findFirst().orElse(""))
+                .replaceAll("\\s+", " ");
+        return shortened(line);
+    }
+
+    /** {@return a line without its middle, if it is long} An assertion about a long list names the missing elements at its end. */
+    public static String shortened(String line) {
+        return line.length() > MOST_CHARS
+                ? line.substring(0, MOST_CHARS / 2) + " … " + line.substring(line.length() - MOST_CHARS / 2)
+                : line;
+    }
+
+    /** {@return the type and the first lines of a failure, in one line} */
+    public static String beginning(Throwable failure) {
+        return failure.toString().strip().lines().limit(3).map(String::strip).collect(Collectors.joining(" "));
+    }
+
+    /** {@return the same for the first cause of a failure, because a framework wraps the failure of a setup in long texts} */
+    public static String beginningOfCause(Throwable failure) {
+        return beginning(Causes.of(failure).reduce(failure, (outer, cause) -> cause));
+    }
+}

@@ -1,0 +1,180 @@
+package io.embeddedcluster.internal.explore.run.caller;
+
+import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.explore.run.hook.ClientHooks;
+import io.embeddedcluster.internal.jvm.LoadedAgent;
+import io.embeddedcluster.internal.source.CallLine;
+import io.embeddedcluster.internal.source.Caller;
+import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.internal.source.TestStack;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * Lets the agent show the calls of clients, and writes their callers into {@link CallNotes}. Without the agent, it sees nothing.
+ *
+ * <p>Threading: any thread, in the middle of a call of any client. So no exception may leave a hook.
+ */
+public final class CallWatch implements AutoCloseable {
+
+    private static final Pattern LOCAL_PORT = Pattern.compile("localport=(\\d+)");
+
+    private final Map<Getter, Optional<Method>> getters = new ConcurrentHashMap<>();
+    private final Optional<LoadedAgent> agent;
+    private final CallNotes notes = new CallNotes();
+    private final CallLines lines = new CallLines();
+    private final Set<Thread> receivers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Map<ClientCalls, Runnable> removals = new ConcurrentHashMap<>();
+    private final Runnable removalOfSockets;
+    private volatile TestCode code;
+
+    private record Getter(Class<?> type, String name) {}
+
+    /** Begins to watch the blocking sockets. */
+    public CallWatch(TestCode code, Optional<LoadedAgent> agent) {
+        this.agent = agent;
+        this.code = code;
+        removalOfSockets = watchCalls(
+                Set.of(ClientHooks.SOCKET_WRITE),
+                (method, objects) -> LOCAL_PORT
+                        .matcher(objects.get(0).toString())
+                        .results()
+                        .forEach(port -> noteWrite(port.group(1), stack())));
+    }
+
+    private Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener) {
+        return agent.map(loaded -> loaded.watchCalls(methods, listener)).orElse(() -> {});
+    }
+
+    boolean hasAgent() {
+        return agent.isPresent();
+    }
+
+    private void noteWrite(String port, List<StackTraceElement> stack) {
+        notes.write(port, callerOf(stack));
+        lines.write(port, code.lineOfApplication(stack));
+    }
+
+    /** {@return as {@link CallLines#of}} The application reports an effect on its own thread. */
+    Optional<CallLine> lineOf(EdgeRequest request) {
+        Optional<String> ofEffect =
+                request.api().equals(FaultType.EFFECT) ? code.lineOfApplication(stack()) : Optional.empty();
+        return ofEffect.map(CallLines::hasMade).or(() -> lines.of(request));
+    }
+
+    /** {@return as {@link CallLines#first}} */
+    Optional<CallLine> firstLine() {
+        return lines.first();
+    }
+
+    /** {@return the notes so far} */
+    CallNotes notes() {
+        return notes;
+    }
+
+    /** {@return the code that decides whose call it is} */
+    TestCode code() {
+        return code;
+    }
+
+    /** Decides by this code from now on. */
+    public void use(TestCode other) {
+        code = other;
+    }
+
+    /** Watches the clients of one more system. */
+    void add(ClientCalls clients) {
+        Map<String, Call> calls = clients.calls().stream().collect(Collectors.toMap(Call::method, call -> call));
+
+        Set<String> methods = new HashSet<>(calls.keySet());
+        methods.addAll(clients.receipts());
+        removals.computeIfAbsent(
+                clients,
+                first -> watchCalls(methods, (method, objects) -> {
+                    Optional.ofNullable(calls.get(method))
+                            .ifPresent(
+                                    call -> note(call, objects, clients.polls().contains(method)));
+                    if (clients.receipts().contains(method)) {
+                        receivers.add(Thread.currentThread());
+                    }
+                }));
+    }
+
+    /** @param isPoll whether the call asks for messages, as the listeners of the test do too */
+    private void note(Call call, List<Object> objects, boolean isPoll) {
+        Set<String> names = names(call, objects);
+        if (names.isEmpty()) {
+            return;
+        }
+        if (!call.api().isEmpty()) {
+            names.add(call.api());
+        }
+        if (call.kind() == Kind.RESULT) {
+            notes.close(names);
+            return;
+        }
+        List<StackTraceElement> stack = stack();
+        // One overload can call another.
+        if (stack.stream()
+                        .map(TestStack::methodOf)
+                        .filter(call.method()::equals)
+                        .count()
+                == 1) {
+            notes.open(names, call.kind(), isPoll ? code.callerOf(stack, false) : callerOf(stack));
+            lines.open(names, code.lineOfApplication(stack));
+        }
+    }
+
+    private static List<StackTraceElement> stack() {
+        return List.of(Thread.currentThread().getStackTrace());
+    }
+
+    private Caller callerOf(List<StackTraceElement> stack) {
+        return code.callerOf(stack, receivers.contains(Thread.currentThread()));
+    }
+
+    private Set<String> names(Call call, List<Object> objects) {
+        return Stream.concat(
+                        objects.stream().filter(String.class::isInstance).limit(call.textCount()),
+                        call.getters().stream()
+                                .flatMap(getter -> objects.stream().flatMap(object -> read(getter, object))))
+                .map(Object::toString)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private Stream<Object> read(String getter, Object object) {
+        try {
+            return getters
+                    .computeIfAbsent(
+                            new Getter(object.getClass(), getter),
+                            key -> ReflectionSupport.findMethod(key.type(), key.name()))
+                    .map(method -> ReflectionSupport.invokeMethod(method, object))
+                    .stream();
+        } catch (RuntimeException | LinkageError unreadable) {
+            return Stream.empty();
+        }
+    }
+
+    @Override
+    public void close() {
+        removalOfSockets.run();
+        removals.values().forEach(Runnable::run);
+    }
+}

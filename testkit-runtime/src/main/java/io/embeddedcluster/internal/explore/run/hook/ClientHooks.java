@@ -1,0 +1,79 @@
+package io.embeddedcluster.internal.explore.run.hook;
+
+import io.embeddedcluster.internal.catalog.ClientCalls;
+import io.embeddedcluster.internal.catalog.ClientCalls.Call;
+import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists all parts of a system's clients that its {@link ClientCalls} name. */
+public final class ClientHooks {
+
+    /** A blocking socket shows the callers of all other clients. */
+    public static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
+
+    /** Each run needs this hook, with or without the agent. */
+    public static final Hook STREAMS_DEFAULT = new Hook(
+            StreamsDefault.TYPE,
+            StreamsDefault.FIELD,
+            "cannot give each run empty local stores",
+            type -> Stream.of(type.getDeclaredFields())
+                    .anyMatch(field -> field.getName().equals(StreamsDefault.FIELD)));
+
+    private static final String CALLER = "must guess whether the test or the application makes these calls";
+    private static final String RECEIPT =
+            "may take the sends of a consumer for input of the test, which gets no faults";
+    private static final String POLL = "cannot prolong this wait of the test";
+
+    private ClientHooks() {}
+
+    /** {@return the hooks} */
+    public static List<Hook> of(ClientCalls clients) {
+        return Stream.of(
+                        Stream.of(Hook.in(SOCKET_WRITE, CALLER)),
+                        clients.calls().stream().map(call -> Hook.in(call.method(), CALLER)),
+                        clients.calls().stream().flatMap(call -> getters(call, clients)),
+                        clients.receipts().stream().map(method -> Hook.in(method, RECEIPT)),
+                        clients.polls().stream().map(method -> Hook.in(method, POLL)))
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    /** Two versions of a client can spell a getter with and without "get", so one of these spellings must fit. */
+    private static Stream<Hook> getters(Call call, ClientCalls clients) {
+        Hook hook = Hook.in(call.method(), CALLER);
+        return call.getters().stream()
+                .collect(Collectors.groupingBy(
+                        getter -> getter.replaceFirst("^get", "").toLowerCase(Locale.ROOT)))
+                .values()
+                .stream()
+                .map(spellings -> new Hook(
+                        hook.type(),
+                        hook.part() + " with the getter " + spellings.get(0),
+                        CALLER,
+                        type -> readableTypes(type, clients).anyMatch(each -> hasGetter(each, spellings))));
+    }
+
+    /** One method can take the interface of JMS, and another method the client's own class. So the parameters of all hooked methods count. */
+    private static Stream<Class<?>> readableTypes(Class<?> type, ClientCalls clients) {
+        String prefix = type.getName() + ".";
+        return Stream.concat(
+                Stream.of(type),
+                clients.calls().stream()
+                        .filter(call -> call.method().startsWith(prefix))
+                        .flatMap(call -> Hook.overloads(type, call.method().substring(prefix.length())))
+                        .flatMap(method -> Stream.of(method.getParameterTypes())));
+    }
+
+    private static boolean hasGetter(Class<?> type, Collection<String> spellings) {
+        return Stream.concat(
+                        Stream.of(type.getMethods()),
+                        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                                .flatMap(each -> Stream.of(each.getDeclaredMethods())))
+                .anyMatch(method -> method.getParameterCount() == 0 && spellings.contains(method.getName()));
+    }
+}

@@ -1,0 +1,5 @@
+/** Lets the runs of a worker share an application context. Start with {@code KeptRuns}. Threading: the thread of the test. */
+@NullMarked
+package io.embeddedcluster.internal.explore.run.kept;
+
+import org.jspecify.annotations.NullMarked;

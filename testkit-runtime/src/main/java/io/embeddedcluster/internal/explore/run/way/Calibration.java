@@ -1,0 +1,215 @@
+package io.embeddedcluster.internal.explore.run.way;
+
+import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.Timing;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.QuietRun;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.Runs;
+import io.embeddedcluster.internal.explore.run.hold.Hold;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds the fastest way in which a test passes without faults: side by side with skipped time, alone, in real time, or in its own JVM. A way counts
+ * only if the test passes twice in one JVM, because the next case meets what a run has left behind. The first run always works alone, and shows whether
+ * the test has {@link SharedStores}.
+ *
+ * <p>Threading: the thread of the exploration.
+ */
+public final class Calibration {
+
+    private final Way.Jvms jvms;
+    private final Runs runs;
+    private final int parallelism;
+    private final String title;
+
+    /** Why the way is not the fastest way; empty if it is. */
+    private String reason = "";
+
+    private SharedStores stores = SharedStores.UNKNOWN;
+    private boolean hasRunInOwnJvm;
+
+    /**
+     * The result.
+     *
+     * @param second the outcome of the second run without faults, with its page
+     * @param hasRunInOwnJvm whether the test has run without faults outside of the workers
+     */
+    public record Calibrated(
+            Way way, Outcome first, Outcome second, SharedStores stores, List<String> remarks, boolean hasRunInOwnJvm) {
+
+        /** {@return both runs without faults} */
+        public Baselines baselines() {
+            return new Baselines(
+                    first.baseline().orElseThrow(), second.baseline().orElseThrow(), Hold.NONE);
+        }
+
+        /** {@return whether the test uses a store that no restore reaches, even if each new context gets its own} */
+        public boolean hasOtherStore() {
+            return stores.warning().isPresent() || !second.stores().all().isEmpty();
+        }
+    }
+
+    /**
+     * Begins without a run.
+     *
+     * @param parallelism how many cases can run at the same time outside of workers
+     * @param title of the page; empty for no page
+     */
+    public Calibration(Way.Jvms jvms, int parallelism, String title) {
+        this.jvms = jvms;
+        this.runs = jvms.runs();
+        this.parallelism = parallelism;
+        this.title = title;
+    }
+
+    /** {@return the way; empty if the test does not pass twice in its own JVM either, which has then reported the failure} */
+    public Optional<Calibrated> run() {
+        reason = jvms.workers().flatMap(Workers::obstacle).orElse("");
+        Optional<Workers> workers = jvms.workers().filter(any -> reason.isEmpty());
+        return workers.flatMap(this::inFastestWorkers)
+                .or(() -> workers.filter(Workers::maySkipTime)
+                        .map(this::inRealTime)
+                        .orElseGet(this::withoutWorkers));
+    }
+
+    private Optional<Calibrated> inFastestWorkers(Workers workers) {
+        return inWorkers(workers, workers.maySkipTime() ? Timing.SKIPPED : Timing.REAL)
+                .flatMap(found -> unlessClocksDiffer(workers, found));
+    }
+
+    /** The JVM of the test shows a failure best, so it comes first. But it can fail only because it meets the files of an earlier run. */
+    private Optional<Calibrated> inRealTime(Workers workers) {
+        if (!workers.differFromOwnJvm() && !firstInOwnJvm().hasPassed()) {
+            return Optional.empty();
+        }
+        return inWorkers(workers, Timing.REAL).or(this::withoutWorkers);
+    }
+
+    /** A plan without workers needs a first run with the agent. If the test has passed here before, a failure shows that it is flaky. */
+    private Outcome firstInOwnJvm() {
+        QuietRun run = hasRunInOwnJvm ? QuietRun.second("") : QuietRun.first();
+        hasRunInOwnJvm = true;
+        return alone(jvms.own(), run);
+    }
+
+    /** The clock of a server in another process does not jump. */
+    private Optional<Calibrated> unlessClocksDiffer(Workers workers, Calibrated found) {
+        String against = found.baselines().second().againstSkippedTime();
+        if (against.isEmpty() || !workers.maySkipTime()) {
+            return Optional.of(found);
+        }
+        workers.discard();
+        reason = against;
+        return Optional.empty();
+    }
+
+    private Optional<Calibrated> inWorkers(Workers workers, Timing timing) {
+        Way widest = Way.inWorkers(jvms, timing);
+        Runner runner = widest.runner();
+        Attempt attempt = new Attempt(widest, alone(runner, QuietRun.probe("")), () -> QuietRun.probe(title));
+        if (attempt.failsAsPair(workers.isCountGiven())) {
+            // The pair can have left a port or a file in each of its workers.
+            workers.discard();
+            attempt.beginAgain(alone(runner, QuietRun.probe("")));
+        }
+        Optional<Calibrated> found = attempt.result();
+        if (found.isEmpty()) {
+            workers.discard();
+            reason = "the test fails " + (timing == Timing.SKIPPED ? timing.words() : "in a worker")
+                    + attempt.second().inBrackets();
+        }
+        return found;
+    }
+
+    private Optional<Calibrated> withoutWorkers() {
+        Way widest = Way.inOwnJvm(jvms, parallelism);
+        Attempt attempt = new Attempt(widest, firstInOwnJvm(), () -> QuietRun.second(title));
+        attempt.askStores(true);
+        return attempt.result();
+    }
+
+    private Outcome alone(Runner runner, QuietRun run) {
+        Outcome outcome = runs.execute(runner, run);
+        stores = stores.plus(outcome.stores());
+        return outcome;
+    }
+
+    /** The runs that follow a first run in one way. */
+    private final class Attempt {
+
+        private final Way widest;
+        private final Supplier<QuietRun> secondRun;
+        private Outcome first;
+        private Optional<Outcome> second = Optional.empty();
+        private Optional<String> againstOverlap = Optional.empty();
+
+        Attempt(Way widest, Outcome first, Supplier<QuietRun> secondRun) {
+            this.widest = widest;
+            this.first = first;
+            this.secondRun = secondRun;
+        }
+
+        /** Only a second run shows whether a server or a file outlasts a run. */
+        void askStores(boolean isWidthGiven) {
+            if (!stores.seen().all().isEmpty()) {
+                Outcome unusedIsKept = second();
+            }
+            againstOverlap = stores.againstOverlap(isWidthGiven).filter(any -> widest.width() > 1);
+        }
+
+        /** Tries two runs side by side, unless they could share a store. The first of them gets the JVM of the earlier runs. */
+        boolean failsAsPair(boolean isWidthGiven) {
+            askStores(isWidthGiven);
+            if (widest.width() == 1
+                    || againstOverlap.isPresent()
+                    || !second.orElse(first).hasPassed()) {
+                return false;
+            }
+            List<Outcome> pair =
+                    runs.executeTogether(widest.runner(), List.of(QuietRun.probe(title), QuietRun.probe("")));
+            againstOverlap = pair.stream()
+                    .filter(outcome -> !outcome.hasPassed())
+                    .findFirst()
+                    .map(failed -> "two runs fail side by side" + failed.inBrackets());
+            second = second.or(() -> Optional.of(pair.get(0)));
+            return againstOverlap.isPresent();
+        }
+
+        void beginAgain(Outcome newFirst) {
+            first = newFirst;
+            second = Optional.empty();
+        }
+
+        /** {@return the second run, which takes place now if it has not yet; or the first run, if the first run has failed} */
+        Outcome second() {
+            if (second.isEmpty()) {
+                second = Optional.of(first.hasPassed() ? alone(widest.runner(), secondRun.get()) : first);
+            }
+            return second.orElseThrow();
+        }
+
+        Optional<Calibrated> result() {
+            if (!second().hasPassed()) {
+                return Optional.empty();
+            }
+            Way way = againstOverlap.isPresent() ? widest.oneAtATime() : widest;
+            String reasons = againstOverlap
+                    .map(against -> reason.isEmpty() ? against : reason + ", and " + against)
+                    .orElse(reason);
+            String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
+                    + second().baseline().orElseThrow().adviceOnData();
+            List<String> all = Stream.concat(Stream.of(remarks.strip()), second().remarksOnCode().stream())
+                    .filter(text -> !text.isEmpty())
+                    .toList();
+            return Optional.of(new Calibrated(way, first, second(), stores, all, hasRunInOwnJvm));
+        }
+    }
+
+    private static String remark(Way way, String reason) {
+        return "The cases run " + way.words() + ", because " + reason + ".";
+    }
+}

@@ -1,0 +1,76 @@
+package io.embeddedcluster.internal.explore.run.worker;
+
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * Moves the default {@code state.dir} of Kafka Streams. Streams reads {@code java.io.tmpdir} only once, so a run with a new cluster would meet the
+ * stores of the last cluster. A {@code state.dir} that the application sets stays as it is. This class does not link to Kafka.
+ *
+ * <p>Threading: one thread at a time, while no other test runs.
+ */
+public final class StreamsDefault {
+    /** The class that has the defaults. */
+    public static final String TYPE = "org.apache.kafka.streams.StreamsConfig";
+
+    /** Its private field with the defaults. */
+    public static final String FIELD = "CONFIG";
+
+    private static final String STATE_DIR = "state.dir";
+
+    private StreamsDefault() {}
+
+    /** Executes a run in the JVM of the test. Its stores lie in a new folder, which ends with the run. */
+    public static <T> T inNewFolder(Supplier<T> run) {
+        Path folder = Path.of(System.getProperty("java.io.tmpdir"), "embedded-cluster-streams-" + UUID.randomUUID());
+        Runnable back = moveTo(folder);
+        try {
+            return run.get();
+        } finally {
+            back.run();
+            TemporaryFolders.delete(folder.toFile());
+        }
+    }
+
+    /** {@return a function that brings the former default back} */
+    static Runnable moveTo(Path folder) {
+        try {
+            // The public method configDef returns only a copy.
+            Field field = Class.forName(TYPE, true, Thread.currentThread().getContextClassLoader())
+                    .getDeclaredField(FIELD);
+            field.setAccessible(true);
+            Map<String, Object> keys = keysOf(field.get(null));
+            Object former = Objects.requireNonNull(keys.get(STATE_DIR));
+            keys.put(STATE_DIR, withDefault(former, folder.toString(), field.getType()));
+            return () -> keys.put(STATE_DIR, former);
+        } catch (ReflectiveOperationException | LinkageError hasNoStreams) {
+            return () -> {};
+        }
+    }
+
+    private static Object withDefault(Object key, String value, Class<?> configDef)
+            throws ReflectiveOperationException {
+        Field type = key.getClass().getField("type");
+        Field importance = key.getClass().getField("importance");
+        Object defined = configDef
+                .getMethod("define", String.class, type.getType(), Object.class, importance.getType(), String.class)
+                .invoke(
+                        configDef.getConstructor().newInstance(),
+                        STATE_DIR,
+                        type.get(key),
+                        value,
+                        importance.get(key),
+                        "");
+        return Objects.requireNonNull(keysOf(defined).get(STATE_DIR));
+    }
+
+    @SuppressWarnings("unchecked") // The method returns a map from names to objects of ConfigKey.
+    private static Map<String, Object> keysOf(Object configDef) throws ReflectiveOperationException {
+        return (Map<String, Object>)
+                configDef.getClass().getMethod("configKeys").invoke(configDef);
+    }
+}

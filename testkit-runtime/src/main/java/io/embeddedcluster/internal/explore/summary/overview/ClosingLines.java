@@ -1,0 +1,55 @@
+package io.embeddedcluster.internal.explore.summary.overview;
+
+import static io.embeddedcluster.internal.explore.summary.Summary.number;
+
+import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.Unjudged;
+import io.embeddedcluster.internal.explore.summary.Summary;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The block with which a build ends: what its explorations have judged, and which tests they have left out. */
+record ClosingLines(List<Summary> summaries) {
+
+    /** {@return one line with the sums, one line for all tests with the same reason, and a hint if the time was too short} */
+    List<String> lines() {
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        summaries.forEach(summary -> summary.whyUnexplored()
+                .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new ArrayList<>())
+                        .add(OverviewMarkup.name(summary))));
+        List<String> lines = new ArrayList<>(List.of(sums()));
+        byReason.forEach(
+                (reason, tests) -> lines.add("Not explored: " + String.join(", ", tests) + ", because " + reason));
+        if (count(Unjudged.NOT_TRIED::equals) > 0 && count(Result::isFind) == 0) {
+            lines.add(
+                    "The untried cases can still show a bug. To try them, build again without \"clean\" (with --rerun if Gradle skips the tests), or raise embeddedcluster.explore.seconds.");
+        }
+        return lines;
+    }
+
+    private String sums() {
+        long unknownCount = count(result -> result.category() == Result.Category.UNKNOWN);
+        long bugCount = count(Result::isFind);
+        return "Explored "
+                + summaries.stream()
+                        .filter(summary -> !summary.isWithoutResult())
+                        .count() + " of " + number(summaries.size(), "test")
+                + " in "
+                + summaries.stream()
+                        .map(Summary::time)
+                        .reduce(Duration.ZERO, Duration::plus)
+                        .toSeconds() + " s: "
+                + (bugCount == 0 ? "no bug in " : number(bugCount, "bug") + ", in " + count(Result::showsBug) + " of ")
+                + number(count(Result::isJudged), "judged case") + ". "
+                + number(unknownCount, "case") + (unknownCount == 1 ? " was" : " were") + " not judged, and "
+                + count(result -> result.category() == Result.Category.NOT_TRIED) + " not tried.";
+    }
+
+    private long count(Predicate<Result> isCounted) {
+        return summaries.stream().mapToLong(summary -> summary.count(isCounted)).sum();
+    }
+}

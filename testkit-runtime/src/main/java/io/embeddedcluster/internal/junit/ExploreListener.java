@@ -1,0 +1,36 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.config.JvmSettings;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.junit.platform.AutoDetection;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Lets the switch see the tests without an annotation of the testkit, and writes the page of the build after the last test.
+ * JUnit's launcher loads this class as a service.
+ */
+public final class ExploreListener implements TestExecutionListener {
+
+    private boolean isOn;
+
+    /** Called by JUnit's launcher. */
+    public ExploreListener() {}
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        isOn = JvmSettings.value(ConfigurationParameters.EXPLORE)
+                .or(() -> AutoDetection.parametersOf(plan).apply(ConfigurationParameters.EXPLORE))
+                .filter(value -> !value.strip().equals("false"))
+                .isPresent();
+        if (isOn) {
+            AutoDetection.enable(AutoDetection.parametersOf(plan));
+        }
+        JunitExplorer.planBegins(isOn);
+    }
+
+    @Override
+    public void testPlanExecutionFinished(TestPlan plan) {
+        JunitExplorer.planEnds(isOn && plan.containsTests());
+    }
+}

@@ -1,0 +1,61 @@
+package io.embeddedcluster.internal.jvm;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The agent of this JVM. Its classes are on the boot class path, so this class calls them by reflection. Threading: any thread. */
+public final class LoadedAgent {
+    private static final String CLASS = "io.embeddedcluster.internal.agent.Agent";
+
+    private final Map<String, Method> methods;
+
+    private LoadedAgent(Class<?> agent) {
+        methods = Stream.of(agent.getDeclaredMethods()).collect(Collectors.toMap(Method::getName, method -> method));
+    }
+
+    /** {@return the agent, if this JVM has loaded it} It can have refused to start. */
+    public static Optional<LoadedAgent> find() {
+        try {
+            return Optional.of(new LoadedAgent(Class.forName(CLASS, true, null)));
+        } catch (ClassNotFoundException hasNoAgent) {
+            return Optional.empty();
+        }
+    }
+
+    /** {@return the agent, if this JVM is a worker} In the JVM of a test, the agent only observes. */
+    public static Optional<LoadedAgent> ofWorker() {
+        return find().filter(agent -> agent.call("isAttached").equals(Optional.of(false)));
+    }
+
+    /** {@return what the agent cannot do on this JDK} */
+    public AgentFit fit() {
+        return new AgentFit((String) call("againstAgent").orElseThrow(), (String)
+                call("againstJumps").orElseThrow());
+    }
+
+    /**
+     * Shows each call of some methods to a listener, on the calling thread.
+     *
+     * @param watched each method with the full name of its class
+     * @param listener gets the method, its object, and the objects among its first four arguments; must not throw
+     * @return a function that ends the watch
+     */
+    public Runnable watchCalls(Set<String> watched, BiConsumer<String, List<Object>> listener) {
+        return (Runnable) call("watchCalls", watched, listener).orElseThrow();
+    }
+
+    Optional<Object> call(String name, Object... arguments) {
+        try {
+            return Optional.ofNullable(Objects.requireNonNull(methods.get(name)).invoke(null, arguments));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the agent has failed in " + name, e);
+        }
+    }
+}

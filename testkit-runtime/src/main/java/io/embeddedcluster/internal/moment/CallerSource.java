@@ -1,0 +1,31 @@
+package io.embeddedcluster.internal.moment;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.source.CallLine;
+import io.embeddedcluster.internal.source.Caller;
+import java.util.Optional;
+
+/** Says whose call a request is. Only an exploration has such a source. Threading: any thread. */
+public interface CallerSource {
+    /** The source of a plain test, which knows nothing. */
+    CallerSource NONE = new CallerSource() {};
+
+    /** Watches the clients of one more member of the world. */
+    default void watch(ClusterParts member) {}
+
+    /** {@return the caller} Ask once for each side of a request. */
+    default Caller of(Occurrence call) {
+        return Caller.UNKNOWN;
+    }
+
+    /** {@return the line of the application that is nearest to a request} */
+    default Optional<CallLine> lineOf(EdgeRequest request) {
+        return Optional.empty();
+    }
+
+    /** {@return whether a message of the test is known to be on its way} */
+    default boolean hasOpenSendOfTest() {
+        return false;
+    }
+}

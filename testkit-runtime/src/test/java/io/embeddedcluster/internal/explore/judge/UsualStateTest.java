@@ -1,0 +1,84 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.State.Kind;
+import io.embeddedcluster.internal.explore.record.State.Place;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UsualStateTest {
+
+    private static State table(String rows) {
+        return new State(Map.of("table t", Place.stored(List.of(rows.split(" ")))), true);
+    }
+
+    private static State queue(String name, long count, long waitingCount) {
+        return new State(Map.of("queue " + name, new Place(Kind.MESSAGES, count, List.of(), waitingCount)), true);
+    }
+
+    private static String compare(State first, State second, State own) {
+        return new UsualState(List.of(first, second))
+                .differences(own).stream().map(Difference::toString).collect(Collectors.joining("; "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            coat hat | hat coat | hat coat      | ''
+            coat hat | hat coat | coat hat coat | table t has "coat" twice, and once without faults (doubled)
+            coat hat | hat coat | hat           | table t lacks "coat" (lost)
+            900      | 900      | 890           | table t has "890", and "900" without faults (wrong)
+            coat:17  | coat:28  | coat:39       | ''
+            coat:17  | coat:28  | coat:3 coat:4 | table t has "coat:*" twice, and once without faults (doubled)
+            a:1 b:2  | a:2 b:1  | a:3 b:1       | ''
+            a:1 b:2  | a:2 b:1  | a:1           | table t has 1 value, and 2 without faults (lost)
+            up       | up up    | up up up      | ''
+            """)
+    void onlyWhatTheRunsWithoutFaultsAgreeOnCounts(String first, String second, String own, String words) {
+        assertThat(compare(table(first), table(second), table(own))).isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a b c d | a b   | []
+            a b c d | a b b | [DOUBLED]
+            a b c d | a     | [LOST]
+            a b c d | a a   | [DOUBLED, LOST]
+            a b c d | a x   | [WRONG]
+            4       | 2     | []
+            """)
+    void testThatEndsHalfwayNeedsOnlyHalfOfTheValues(String usual, String own, String harms) {
+        List<Difference> differences =
+                new UsualState(List.of(table(usual))).differences(table(own), Set.of(), count -> count / 2);
+
+        assertThat(differences.stream().map(Difference::harm).toList()).hasToString(harms);
+    }
+
+    @Test
+    void messagesCanBeStuckOrMoved() {
+        State usual = queue("orders", 2, 0);
+
+        assertThat(compare(usual, usual, queue("orders", 2, 1)))
+                .isEqualTo("queue orders has 1 message that no consumer has confirmed (stuck)");
+        assertThat(compare(usual, usual, queue("dead", 1, 1)))
+                .startsWith("queue dead has 1 message, and 0 without faults (moved)");
+    }
+
+    @Test
+    void randomNameIsNoNewPlace() {
+        assertThat(compare(queue("x1", 2, 0), queue("y2", 2, 0), queue("z3", 2, 0)))
+                .isEmpty();
+    }
+
+    @Test
+    void unreadableStoreHasLostNothing() {
+        assertThat(compare(table("coat"), table("coat"), new State(Map.of(), false)))
+                .isEmpty();
+    }
+}
