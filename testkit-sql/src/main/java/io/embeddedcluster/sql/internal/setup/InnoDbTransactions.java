@@ -13,8 +13,10 @@ import java.util.UUID;
 final class InnoDbTransactions {
     private static final int MOST_TRIES = 50;
 
-    private static final String ENDINGS =
-            "select concat('kill ', trx_mysql_thread_id) from information_schema.innodb_trx where trx_mysql_thread_id not in (0, connection_id())";
+    private static final int MOST_LOOKS_AT_CONNECTION = 500;
+
+    private static final String CONNECTIONS =
+            "select trx_mysql_thread_id from information_schema.innodb_trx where trx_mysql_thread_id not in (0, connection_id())";
 
     private InnoDbTransactions() {}
 
@@ -36,19 +38,32 @@ final class InnoDbTransactions {
     /** @param spared the ids of the prepared transactions that stay */
     static void end(AdminSession session, Set<String> spared) throws SQLException {
         refresh(session);
-        for (String ending : session.list(ENDINGS)) {
-            session.attempt(ending);
+        List<String> connections = session.list(CONNECTIONS);
+        for (String connection : connections) {
+            session.attempt("kill " + connection);
         }
-        for (String id : prepared(session)) {
-            // A prepared transaction belongs to its connection until this connection has ended.
-            for (int count = 0;
-                    count < MOST_TRIES
-                            && !spared.contains(id)
-                            && !session.attempt("xa rollback " + id)
-                            && prepared(session).contains(id);
-                    count++) {
-                session.execute("do sleep(0.02)");
+        Set<String> prepared = prepared(session);
+        prepared.removeAll(spared);
+        if (!prepared.isEmpty()) {
+            for (String connection : connections) {
+                awaitEnd(session, connection);
             }
+        }
+        for (String id : prepared) {
+            session.attempt("xa rollback " + id);
+        }
+    }
+
+    /**
+     * A prepared transaction belongs to its connection until this connection has ended. observed: while the connection ends, MariaDB can confirm
+     * a rollback, forget the id of the transaction, and keep its locks.
+     */
+    private static void awaitEnd(AdminSession session, String connection) throws SQLException {
+        String query = "select id from information_schema.processlist where id = " + connection;
+        for (int count = 0;
+                count < MOST_LOOKS_AT_CONNECTION && !session.list(query).isEmpty();
+                count++) {
+            session.execute("do sleep(0.02)");
         }
     }
 
