@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The story of one exploration. Runs without faults choose the way and give the plan, a search tells the {@link CaseStory} of each case, and a
- * summary says what the cases have shown.
+ * The steps of one exploration. Runs without faults choose the way and give the plan. A search runs the {@link CaseStory} of each case.
+ * A summary says what the cases have shown.
  *
  * @param own executes the runs whose failures the user sees, in real time
  * @param workers execute the other runs, if the test passes there

@@ -1,5 +1,5 @@
 /**
- * All that only an exploration needs. {@code Exploration} tells the story of one exploration, and {@code CaseStory} the story of one case.
+ * All that only an exploration needs. {@code Exploration} runs the steps of one exploration, and {@code CaseStory} runs the steps of one case.
  * A case passes the packages {@code plan}, {@code run}, {@code record}, {@code judge}, {@code confirm} and {@code explain}, in this order.
  *
  * <p>Code outside of this tree may use only {@code JunitExplorer} and {@code ProgramExplorer}.

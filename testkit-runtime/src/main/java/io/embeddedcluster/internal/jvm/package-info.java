@@ -1,5 +1,5 @@
 /**
- * What this JVM has beside its classes: the agent with its clock, and the console of the build. Start with {@code SkippedTime}.
+ * The surroundings of this JVM: the agent with its clock, and the console of the build. Start with {@code SkippedTime}.
  * No class here keeps a state. Threading: any thread.
  */
 @NullMarked

@@ -34,7 +34,7 @@ public record Hit(
         boolean wasTestInClient)
         implements Serializable {
 
-    /** What the client gets for its request. */
+    /** The reply that the client gets for its request. */
     public enum Reply {
         /** The request, the response or the effect only waits. */
         USUAL,

@@ -30,7 +30,7 @@ public record SeenCall(
         String instance)
         implements Serializable {
 
-    /** Where a call goes. */
+    /** The target of a call. */
     public enum Target {
         SERVER,
         /** A link that only connects the clients. */

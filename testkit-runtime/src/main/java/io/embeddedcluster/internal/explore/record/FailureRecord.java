@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
 
-/** What a run observes only after a failure. */
+/** The facts that a run records only after a failure. */
 public record FailureRecord(Failure thrown, Waits waits, Steps steps, Sends sends, Traces traces, Surroundings test)
         implements Serializable {
 
@@ -27,7 +27,7 @@ public record FailureRecord(Failure thrown, Waits waits, Steps steps, Sends send
             boolean isFromOwnCall)
             implements Serializable {}
 
-    /** Where a failure comes from. */
+    /** The source of a failure. */
     public enum Origin {
         /** The test has thrown it, or the check that follows the test. */
         TEST,

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the two runs without faults have observed.
+ * The facts that the two runs without faults have observed.
  *
  * @param works of each run: its counts at rest, and what was due when its test method ended
  * @param background the steps, topics and queues that an idle application still adds to; null if no run had the time to learn them

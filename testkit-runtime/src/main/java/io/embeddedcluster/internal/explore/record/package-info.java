@@ -1,4 +1,4 @@
-/** What a run has observed, and the logs that observe it. Start with {@code RunRecord}. No class here draws a conclusion. */
+/** The facts of a run, and the logs that record the facts. Start with {@code RunRecord}. No class here draws a conclusion. */
 @NullMarked
 package io.embeddedcluster.internal.explore.record;
 

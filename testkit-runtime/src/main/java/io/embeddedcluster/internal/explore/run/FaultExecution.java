@@ -60,7 +60,7 @@ final class FaultExecution implements Run.Execution {
     private boolean hasRested;
     private Duration time = Duration.ZERO;
 
-    /** @param beginMicros where the picture of the run begins */
+    /** @param beginMicros the time at which the picture of the run begins */
     FaultExecution(
             FaultRun run, Trial trial, RequestCallers callers, Optional<FaultRun.Early> early, long beginMicros) {
         this.run = run;

@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.world.World;
 import java.util.List;
 
-/** Where the first cluster of a run has appeared before the test method. */
+/** The place, before the test method, in which the first cluster of a run has appeared. */
 public enum SetUpPlace {
     CONTEXT,
     BEFORE_EACH,
