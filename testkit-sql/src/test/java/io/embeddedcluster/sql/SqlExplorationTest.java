@@ -117,7 +117,7 @@ class SqlExplorationTest {
                                 Mistake.KEEPS_READ_ONLY_CONNECTION.name(),
                                 "embeddedcluster.explore.except",
                                 ONLY_STATEMENTS)))
-                .contains(" 0 deadlines", "To try it, set embeddedcluster.explore.also=read-only.")
+                .contains(" 0 deadlines", "some deployments have, set embeddedcluster.explore.also=read-only.")
                 .doesNotContain("read-only [");
     }
 

@@ -154,7 +154,7 @@ class ExplorationResultTest {
     void wrongSettingsAreRefused() {
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.also=readonly"))
                         .get(0))
-                .hasMessageContaining("also: [readonly] (expected: some of [read-only]");
+                .hasMessageContaining("also: [readonly] (expected: some of [read-only, second-replica, lose-data]");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0))
                 .hasMessageContaining("fail: always (expected: ");
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b"))

@@ -72,7 +72,7 @@ record SummingUp(
                         search.runs().reasonToStop().stream(),
                         calibrated.remarks().stream(),
                         search.way().remarkOn(baselines.hold()).stream(),
-                        selection.remarksOnUnrequestedFaults(),
+                        selection.remarkOnUnrequestedFaults().stream(),
                         search.way().remarks(baselines).stream(),
                         search.controls().remark().stream(),
                         search.incidents().remarks().stream(),

@@ -42,12 +42,14 @@ public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean
                 .filter(any -> !whole.all().allMatch(this::isHarmless));
     }
 
-    /** {@return a sentence for each fault that would apply, and that the user has not asked for} */
-    public Stream<String> remarksOnUnrequestedFaults() {
-        return unrequested()
+    /** {@return one sentence with the faults that would apply, and that the user has not asked for} */
+    public Optional<String> remarkOnUnrequestedFaults() {
+        List<String> names = unrequested()
                 .filter(name -> whole.all().anyMatch(planned -> planned.faults().equals(name)))
-                .map(name -> "Only some deployments have the fault " + name + ". To try it, set " + ExplorationSpec.ALSO
-                        + "=" + name + ".");
+                .toList();
+        return Optional.of("To add faults that only some deployments have, set " + ExplorationSpec.ALSO + "="
+                        + String.join(",", names) + ".")
+                .filter(any -> !names.isEmpty());
     }
 
     /** {@return a sentence with the names that the user leaves out, and that this test does not have} */
