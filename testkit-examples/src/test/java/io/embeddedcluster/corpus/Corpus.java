@@ -26,7 +26,7 @@ final class Corpus {
     static final String ENTRIES = "io.embeddedcluster.corpus.Corpus#entries";
     static final int TRIES = Integer.getInteger("corpus.tries", 1);
 
-    private static final Pattern HARM = Pattern.compile("^ *([A-Z]+) {2}\\S", Pattern.MULTILINE);
+    private static final Pattern HARM = Pattern.compile("^ *([A-Z]+(?: DONE)?) {2}\\S", Pattern.MULTILINE);
 
     private Corpus() {}
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.corpus;
 
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -27,12 +28,16 @@ class CorpusReplayTest {
                 .as("%s in the plan of %s; %s", find.caseName(), Corpus.name(entry), wrong.reasons())
                 .anyMatch(row -> row.result().isFind());
 
+        // A correct call may fail too, if it leaves its data whole.
+        boolean mayFail = Corpus.lastCases(entry).stream()
+                .anyMatch(row -> row.failure().startsWith(FindKind.HALF_DONE.toString()));
+
         Outcome twin = exploreTwin(entry, find);
 
         // Some cures leave the fault nothing to act on, such as a server that evicts no keys.
         assertThat(Corpus.lastCases(entry))
                 .as("the twin of %s; %s", Corpus.name(entry), twin.reasons())
-                .anyMatch(row -> row.result() == Judgment.PASSED || row.result() == Judgment.NO_TARGET)
+                .anyMatch(row -> row.result() == Judgment.PASSED || row.result() == Judgment.NO_TARGET || (mayFail && row.result() == Judgment.NO_WITNESS))
                 .noneMatch(row -> row.result().showsBug());
         assertThat(twin.reasons())
                 .as(Corpus.name(entry))

@@ -19,6 +19,11 @@ public final class WatchedCalls {
     private static final int SHOWN_ARGUMENTS = 4;
     private static final int STACK_OF_HOOK = 5;
 
+    /** With these ends of its name, a method shows only its bounds, and can be static. A watch must ask for both. */
+    private static final String BEGINS = " begins";
+
+    private static final String RETURNS = " returns";
+
     private static volatile Set<String> methods = Set.of();
     private static final Map<BiConsumer<String, List<Object>>, Set<String>> LISTENERS = new ConcurrentHashMap<>();
 
@@ -57,8 +62,52 @@ public final class WatchedCalls {
         return false;
     }
 
-    /** {@return a visitor that begins the code of a watched instance method with the hook} */
+    /** {@return a visitor that adds the hooks of a watched method} */
     static MethodVisitor hook(MethodVisitor next, int access, String method, String descriptor) {
+        return withArguments(
+                methods.contains(method + BEGINS) ? atBounds(next, method) : next, access, method, descriptor);
+    }
+
+    private static MethodVisitor atBounds(MethodVisitor next, String method) {
+        return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                show(method + BEGINS);
+            }
+
+            @Override
+            public void visitInsn(int opcode) {
+                if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+                    show(method + RETURNS);
+                }
+                super.visitInsn(opcode);
+            }
+
+            private void show(String bound) {
+                super.visitLdcInsn(bound);
+                super.visitInsn(Opcodes.ICONST_0);
+                super.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(Object.class));
+                callHook(next);
+            }
+
+            @Override
+            public void visitMaxs(int maxStack, int maxLocals) {
+                super.visitMaxs(maxStack + 2, maxLocals);
+            }
+        };
+    }
+
+    private static void callHook(MethodVisitor code) {
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                Type.getInternalName(WatchedCalls.class),
+                "enters",
+                "(Ljava/lang/String;[Ljava/lang/Object;)V",
+                false);
+    }
+
+    private static MethodVisitor withArguments(MethodVisitor next, int access, String method, String descriptor) {
         if (!methods.contains(method) || (access & Opcodes.ACC_STATIC) != 0) {
             return next;
         }
@@ -78,12 +127,7 @@ public final class WatchedCalls {
                     }
                     slot += parameters[index].getSize();
                 }
-                super.visitMethodInsn(
-                        Opcodes.INVOKESTATIC,
-                        Type.getInternalName(WatchedCalls.class),
-                        "enters",
-                        "(Ljava/lang/String;[Ljava/lang/Object;)V",
-                        false);
+                callHook(next);
             }
 
             private void store(int index, int slot) {

@@ -34,7 +34,7 @@ class PendingEntriesAreNeverRead extends JobWorker {
         }
     }
 
-    private static List<StreamEntry> read(Jedis redis, StreamEntryID after) {
+    static List<StreamEntry> read(Jedis redis, StreamEntryID after) {
         return Optional.ofNullable(redis.xreadGroup(
                         "workers",
                         "anna",

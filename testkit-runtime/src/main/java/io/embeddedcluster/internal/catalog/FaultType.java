@@ -65,6 +65,9 @@ public record FaultType(
         SPARES_INPUT,
         /** The client gets no error, although its write is lost. So a failure does not count if the write was the test's own call. */
         LOSES_SILENTLY,
+        /** The server loses all its data. So a failure counts only if the application never works again. */
+        LOSES_DATA,
+
         /** Servers, members and sessions stay as they are, so nothing has to recover. */
         LEAVES_NO_TRACE,
         /** No client that lives on loses its connection or its channel. */

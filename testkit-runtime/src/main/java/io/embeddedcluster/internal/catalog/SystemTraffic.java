@@ -33,6 +33,11 @@ public class SystemTraffic {
         return new ClientCalls(List.of(), Set.of(), Set.of());
     }
 
+    /** {@return the methods of the testkit with which a test reads the data of this system} Each takes a name or a query. */
+    public Set<String> readingHandles() {
+        return Set.of();
+    }
+
     /** {@return the beginnings of the names of the classes that only a consumer runs, if it has connections of its own} */
     public List<String> consumerPackages() {
         return List.of();

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.plan.agenda.Agenda;
 import io.embeddedcluster.internal.explore.plan.agenda.EarlierResults;
 import io.embeddedcluster.internal.explore.plan.agenda.Selection;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
+import io.embeddedcluster.internal.explore.run.CallRun;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.way.Calibration;
@@ -80,7 +81,8 @@ public record Exploration(
         Duration limit = suite.budget().share(spec.limit(), suite.waitingCount());
         progress.accept("Exploring " + spec.test() + ": " + way.words() + ", for up to " + limit.toSeconds() + " s");
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
-        Baselines baselines = way.rehearse(calibrated.baselines());
+        Baselines baselines = way.rehearse(calibrated.baselines())
+                .with(CallRun.observe(runs, way.runner(), calibrated.baselines(), way.width() > 1));
         if (!calibrated.hasOtherStore()) {
             way.keepContexts();
         }

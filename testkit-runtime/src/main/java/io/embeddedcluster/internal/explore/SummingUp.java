@@ -72,6 +72,10 @@ record SummingUp(
                         search.runs().reasonToStop().stream(),
                         calibrated.remarks().stream(),
                         search.way().remarkOn(baselines.hold()).stream(),
+                        Stream.of(
+                                        "The test fails if the application comes to rest around each of its calls, so the testkit cannot see whether a failed call is half done.")
+                                .filter(any -> baselines.calls().isEmpty()
+                                        && !baselines.calledMethods().isEmpty()),
                         selection.remarkOnUnrequestedFaults().stream(),
                         search.way().remarks(baselines).stream(),
                         search.controls().remark().stream(),

@@ -13,6 +13,12 @@ import java.util.stream.Stream;
 /** The agent of this JVM. Its classes are on the boot class path, so this class calls them by reflection. Threading: any thread. */
 public final class LoadedAgent {
     private static final String CLASS = "io.embeddedcluster.internal.agent.Agent";
+    private static final String HOOKS = "io.embeddedcluster.internal.agent.WatchedCalls";
+
+    /** The agent knows these ends of the name of a method. */
+    private static final String BEGINS = " begins";
+
+    private static final String RETURNS = " returns";
 
     private final Map<String, Method> methods;
 
@@ -49,6 +55,28 @@ public final class LoadedAgent {
      */
     public Runnable watchCalls(Set<String> watched, BiConsumer<String, List<Object>> listener) {
         return (Runnable) call("watchCalls", watched, listener).orElseThrow();
+    }
+
+    /**
+     * Runs a task at the beginning of each call of some methods, and another task before it returns. An exception ends a call without a task.
+     *
+     * @param watched each method with the full name of its class; it can be static
+     * @return a function that ends the watch
+     */
+    public Runnable watchBounds(Set<String> watched, Runnable atBeginning, Runnable atReturn) {
+        return watchCalls(
+                watched.stream()
+                        .flatMap(method -> Stream.of(method + BEGINS, method + RETURNS))
+                        .collect(Collectors.toSet()),
+                (bound, none) -> (bound.endsWith(BEGINS) ? atBeginning : atReturn).run());
+    }
+
+    /** {@return the present stack, from the watched method on} Only a listener or a task of a watch may call this method. */
+    public static List<StackTraceElement> stackOfHookedMethod() {
+        return Stream.of(Thread.currentThread().getStackTrace())
+                .dropWhile(frame -> !frame.getClassName().equals(HOOKS))
+                .skip(1)
+                .toList();
     }
 
     Optional<Object> call(String name, Object... arguments) {

@@ -117,7 +117,7 @@ public final class TestCode {
         if (callsLibrary(stack, frame -> TestStack.isIn(REACTIVE, frame)) && !name.isEmpty()) {
             return Caller.UNKNOWN;
         }
-        boolean isTestClass = classesOfTest.contains(WITHOUT_NAME.matcher(name).replaceFirst(""));
+        boolean isTestClass = isTestClass(name);
         if (!name.isEmpty() && (hasMainSources || TestStack.isOfTest(stack))) {
             return hasMainSources || isTestClass ? Caller.TEST : Caller.MAYBE_TEST;
         }
@@ -144,6 +144,15 @@ public final class TestCode {
         return stack.stream()
                 .takeWhile(frame -> originOf(frame.getClassName()) == Origin.LIBRARY)
                 .anyMatch(isCalled);
+    }
+
+    /** Without main sources, each class but the test class can be the application. */
+    boolean isOfTest(String className) {
+        return hasMainSources ? isOfTestSources(className) && !beans.contains(className) : isTestClass(className);
+    }
+
+    private boolean isTestClass(String className) {
+        return classesOfTest.contains(WITHOUT_NAME.matcher(className).replaceFirst(""));
     }
 
     Origin originOf(String className) {

@@ -98,4 +98,9 @@ public final class KafkaTraffic extends SystemTraffic {
                 ? Optional.of("kafka-producer-network-thread | " + request.clientId())
                 : Optional.empty();
     }
+
+    @Override
+    public Set<String> readingHandles() {
+        return Set.of("io.embeddedcluster.Cluster.records");
+    }
 }

@@ -80,4 +80,9 @@ final class JmsTraffic extends SystemTraffic {
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
     }
+
+    @Override
+    public Set<String> readingHandles() {
+        return Set.of("io.embeddedcluster.jms.JmsCluster.messages");
+    }
 }

@@ -76,4 +76,11 @@ public final class RabbitTraffic extends SystemTraffic {
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
     }
+
+    @Override
+    public Set<String> readingHandles() {
+        return Set.of(
+                "io.embeddedcluster.rabbitmq.RabbitCluster.messages",
+                "io.embeddedcluster.rabbitmq.RabbitCluster.messageCount");
+    }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -77,6 +78,9 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                     }));
             faultTypes.addAll(evictions());
         }
+        if (operator.plan().serverCount() == 1 && !operator.plan().isCluster()) {
+            faultTypes.add(loseData());
+        }
         if (operator.plan().masterCount() > 1) {
             faultTypes.add(FaultType.before(
                             "move-slot",
@@ -92,6 +96,23 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
             faultTypes.addAll(ofReplicas(writes));
         }
         return faultTypes;
+    }
+
+    /** The data is gone at any moment, so a read shows nothing that a write or a receipt does not show. */
+    private FaultType loseData() {
+        Set<RequestRole> work = Set.of(RequestRole.WRITES, RequestRole.SENDS, RequestRole.RECEIVES);
+        return FaultType.after(
+                        "lose-data",
+                        3,
+                        "{node} was killed, and started again without its data",
+                        api -> work.contains(adapter.traffic().role(api)))
+                .decides(new Verdict.Drop())
+                .with(SPARES_INPUT, FaultType.Trait.LOSES_DATA)
+                .does(context -> {
+                    context.node().kill();
+                    context.node().wipe();
+                    context.node().start();
+                });
     }
 
     private List<FaultType> ofReplicas(Predicate<String> writes) {

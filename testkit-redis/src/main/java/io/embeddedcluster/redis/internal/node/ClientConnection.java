@@ -287,7 +287,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     }
 
     private static EdgeRequest withReply(EdgeRequest request, Reply reply) {
-        if (reply instanceof Reply.Failure failure && failure.text().startsWith("NOSCRIPT")) {
+        if (reply instanceof Reply.Failure failure
+                && (failure.text().startsWith("NOSCRIPT") || failure.text().startsWith("NOGROUP"))) {
             return request.unprepared();
         }
         return isEmpty(reply) ? request.inVain() : request;

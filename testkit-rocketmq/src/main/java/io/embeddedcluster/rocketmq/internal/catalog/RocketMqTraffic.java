@@ -52,4 +52,9 @@ final class RocketMqTraffic extends SystemTraffic {
     public ClientCalls clientCalls() {
         return CLIENT_CALLS;
     }
+
+    @Override
+    public Set<String> readingHandles() {
+        return Set.of("io.embeddedcluster.rocketmq.RocketMqCluster.messages");
+    }
 }

@@ -28,7 +28,7 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
     Optional<JudgedCase> execute() {
         ConfirmedFind find = describe();
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
-                && !wasHeld()
+                && !first.wasHeld()
                 && begun.way().canCauseFailure();
         boolean needsRealTime = (find.failsTest() || isQuickCheck) && !find.isTooLong() && !find.isInSetUp();
         Runner runner =
@@ -45,15 +45,11 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
             if (!shown.hasBegun() || shown.kind() == Outcome.Kind.LOST) {
                 return Optional.of(search.incidents().withoutRecord(begun.planned(), shown));
             }
-            if (wasHeld() && !refutes(shown)) {
+            if (first.wasHeld() && !refutes(shown)) {
                 runner = begun.way().runner();
             }
         }
         return Optional.empty();
-    }
-
-    private boolean wasHeld() {
-        return !first.longestHold().isZero();
     }
 
     private ConfirmedFind describe() {

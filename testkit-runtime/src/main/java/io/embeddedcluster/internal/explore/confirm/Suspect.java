@@ -104,7 +104,7 @@ public final class Suspect {
 
     /** Holds the test as long without a fault. A key can expire meanwhile, and no fault is to blame for this. */
     public Optional<JudgedCase> ifTimeIsToBlame() {
-        boolean bearsHold = report.longestHold().isZero()
+        boolean bearsHold = !report.wasHeld()
                 || execute(new Rehearsal(search.baselines(), report.longestHold()))
                         .hasPassed();
         return bearsHold ? Optional.empty() : Optional.of(end(SetAside.ASSUMES_TIME));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.explain;
 
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.record.Step;
@@ -15,7 +16,11 @@ enum Cure {
     AWAIT_REPLICAS("count a write as done only when it is durable", "an-acknowledged-write-is-lost"),
     CONFIRM_LAST("confirm or mark a message only after all its work is stored", "work-is-lost-in-a-crash"),
     RETRY("try again until the work is done, and skip nothing", "work-is-dropped-after-an-error"),
-    SURVIVE("let the consumer go on after an error", "the-application-makes-no-progress");
+    SURVIVE("let the consumer go on after an error", "the-application-makes-no-progress"),
+    PREPARE_AGAIN("create groups and load scripts again whenever the server lacks them", "a-server-comes-back-empty"),
+    ONE_TRANSACTION(
+            "store all work of the call in one transaction, and send its messages from an outbox",
+            "a-call-is-half-done");
 
     private final String advice;
     private final String section;
@@ -28,7 +33,12 @@ enum Cure {
     static Optional<Cure> of(FindKind kind, FailedTest failed, List<Step> steps) {
         return switch (kind) {
             case LOST -> ofLoss(failed);
-            case STUCK -> Optional.of(SURVIVE);
+            case HALF_DONE -> Optional.of(ONE_TRANSACTION);
+            case STUCK ->
+                Optional.of(
+                        failed.times().hits().anyMatch(hit -> hit.has(FaultType.Trait.LOSES_DATA))
+                                ? PREPARE_AGAIN
+                                : SURVIVE);
             case CRASHED -> Optional.empty();
             case DOUBLED, WRONG -> ofSurplus(kind, failed, steps);
         };

@@ -102,12 +102,13 @@ public record Find(FailedRun run, Optional<CallLine> line) {
                 .collect(Collectors.joining(" | "));
     }
 
-    private boolean wasHeld() {
-        return !run.report().longestHold().isZero();
-    }
-
     private String repetition() {
-        String held = wasHeld() ? "\nBefore the test waits for its result, add world.await().isAtRest();\n" : "";
+        if (run.report().kind() == FindKind.HALF_DONE) {
+            return run.code()
+                    + "\nThe call may fail under this fault. So catch its error, add world.await().isAtRest(); and assert that all of its work exists, or no part of it.\n";
+        }
+        String held =
+                run.report().wasHeld() ? "\nBefore the test waits for its result, add world.await().isAtRest();\n" : "";
         return run.conclusions().times().hits().anyMatch(Hit::lastsLong)
                 ? run.code() + held
                         + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
@@ -120,7 +121,9 @@ public record Find(FailedRun run, Optional<CallLine> line) {
         StackTraceElement[] fromTest = Stream.of(all)
                 .dropWhile(frame -> !run.trial().isClassOfTest(frame.getClassName()))
                 .toArray(StackTraceElement[]::new);
-        return wasHeld() && run.conclusions().ending() == Evidence.Ending.WAIT_RAN_OUT && fromTest.length > 0
+        return run.report().wasHeld()
+                        && run.conclusions().ending() == Evidence.Ending.WAIT_RAN_OUT
+                        && fromTest.length > 0
                 ? fromTest
                 : all;
     }

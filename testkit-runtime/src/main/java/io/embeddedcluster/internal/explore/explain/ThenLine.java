@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FailureTimes;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.record.Step;
 import io.embeddedcluster.internal.explore.run.FailedRun;
 import io.embeddedcluster.internal.moment.Hit;
@@ -58,6 +59,15 @@ final class ThenLine {
 
     /** {@return the sentences, without the last full stop} */
     String text() {
+        if (run.report().kind() == FindKind.HALF_DONE) {
+            StepsAroundFault around = ofApplication(firstHit().orElseThrow());
+            return Stream.of(
+                            around.stepInOpenTransaction(),
+                            around.story(),
+                            Optional.of("At rest, the application had not done or undone the work"))
+                    .flatMap(Optional::stream)
+                    .collect(Collectors.joining(". "));
+        }
         Optional<String> nearSteps = firstHit()
                 .filter(any -> reason.isEmpty() && failed.hasWaited())
                 .flatMap(hit -> ofApplication(hit).story());

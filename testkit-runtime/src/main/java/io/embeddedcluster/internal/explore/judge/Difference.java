@@ -12,6 +12,8 @@ public record Difference(Harm harm, String words) implements Serializable {
 
     /** The kinds of differences. */
     public enum Harm {
+        /** The data has one part of the work of a failed call, and lacks another part. */
+        HALF_DONE,
         /** A topic or queue has got messages, and gets no message without faults. */
         MOVED,
         DOUBLED,
@@ -23,6 +25,6 @@ public record Difference(Harm harm, String words) implements Serializable {
 
     @Override
     public String toString() {
-        return words + " (" + harm.name().toLowerCase(Locale.ROOT) + ")";
+        return words + " (" + harm.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
     }
 }

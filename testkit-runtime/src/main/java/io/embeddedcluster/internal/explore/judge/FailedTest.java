@@ -1,9 +1,11 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Failure;
+import io.embeddedcluster.internal.explore.record.FaultRecord;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Usual;
@@ -13,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
@@ -28,6 +31,9 @@ public final class FailedTest {
     private final List<String> missingWork;
     private final List<Difference> differences;
 
+    /** A difference beside which the other differences say nothing, because the fault or the failed call explains them. */
+    private final Optional<Difference> decisive;
+
     private FailedTest(RunRecord run, FailureRecord record) {
         this.run = run;
         this.record = record;
@@ -37,6 +43,23 @@ public final class FailedTest {
         lastWait = record.waits().endBefore(thrown.line(), run.fired().size());
         missingWork = MissingWork.of(run);
         differences = new UsualState(run.usual().states()).differences(run.state());
+        decisive = lossOfData()
+                .map(fault -> new EmptyServer(
+                                record.steps(), Objects.requireNonNullElse(fault.recoveredNanos(), thrown.nanos()))
+                        .stop())
+                .orElseGet(this::halfDone);
+    }
+
+    private Optional<FaultRecord> lossOfData() {
+        return run.fired().stream()
+                .filter(fault -> fault.requireHit().has(FaultType.Trait.LOSES_DATA))
+                .reduce((earlier, later) -> later);
+    }
+
+    private Optional<Difference> halfDone() {
+        return ending() == Ending.GOT_ERROR || ending() == Ending.FAILED
+                ? HalfDone.of(run.usual(), run.state(), record.test().keepsApplication())
+                : Optional.empty();
     }
 
     /** {@return the conclusions; empty if the run has passed} */
@@ -65,15 +88,21 @@ public final class FailedTest {
                 Evidence.Faults.of(run),
                 ending(),
                 thrown.symptom(),
-                hasHitInput || (thrown.isFromOwnCall() && ending() != Ending.CRASHED) || isOnlyRedeliveredToTest(),
+                hasHitInput
+                        || (ending() != Ending.CRASHED
+                                && (thrown.isFromOwnCall() || (lossOfData().isPresent() && decisive.isEmpty())))
+                        || isOnlyRedeliveredToTest(),
                 hasWorkedOn() || isCutOff(),
                 !missingWork.isEmpty(),
                 List.copyOf(findings().keySet()),
-                differences);
+                decisive.map(List::of).orElse(differences));
     }
 
     /** {@return the evidence as the user reads it} Work is not lost if the test has failed before it has asked for this work. */
     public Evidence withoutUnaskedWork() {
+        if (decisive.isPresent()) {
+            return evidence();
+        }
         Usual usual = run.usual();
         LongUnaryOperator share =
                 thrown.line() < usual.lineAfterLoops() ? input.shareOfRounds() : LongUnaryOperator.identity();
@@ -193,6 +222,10 @@ public final class FailedTest {
      * message and a forgotten write are different bugs.
      */
     public String signature() {
+        if (decisive.isPresent()) {
+            // Each fault gives the call another error, and each call has other values.
+            return decisive.get().words().replaceAll("(?s)\".*?\"(?=, but |$)", "");
+        }
         boolean isStall = hasWaited();
         return String.join(
                 "|",

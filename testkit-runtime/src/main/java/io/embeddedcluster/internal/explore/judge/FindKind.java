@@ -6,6 +6,7 @@ import java.util.Locale;
 /** The harm of a bug. A run has the first kind that fits, so that an accepted duplicate hides no loss. */
 public enum FindKind {
     CRASHED,
+    HALF_DONE,
     STUCK,
     LOST,
     DOUBLED,
@@ -15,6 +16,9 @@ public enum FindKind {
     public static FindKind of(Evidence run) {
         if (run.ending() == Evidence.Ending.CRASHED) {
             return CRASHED;
+        }
+        if (run.has(Harm.HALF_DONE)) {
+            return HALF_DONE;
         }
         // A test that fails at a duplicate does not confirm the messages that it has read.
         boolean isOnlyDoubled =
@@ -30,6 +34,12 @@ public enum FindKind {
 
     /** {@return the name as users read and type it} */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return toString().toLowerCase(Locale.ROOT);
+    }
+
+    /** {@return the first words of a find} */
+    @Override
+    public String toString() {
+        return name().replace('_', ' ');
     }
 }

@@ -28,7 +28,7 @@ public final class Judge {
         if (run.hasHitTest()) {
             return Judgment.REACHED_THE_TEST;
         }
-        if (run.ending() == Ending.CHECK_FAILED || run.ending() == Ending.CRASHED) {
+        if (run.ending() == Ending.CHECK_FAILED || run.ending() == Ending.CRASHED || run.has(Harm.HALF_DONE)) {
             return Judgment.VIOLATION;
         }
         if (run.wasEarly()) {

@@ -6,7 +6,7 @@ public enum Judgment implements Result {
     VIOLATION(Category.VIOLATION, "violation"),
     DEADLINE(Category.DEADLINE, "still undone at the test's deadline"),
     FLAKY(Category.UNKNOWN, "the test also fails without a fault"),
-    REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
+    REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call or its data"),
     NO_WITNESS(Category.UNKNOWN, "failed, and no rule shows a bug"),
     JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
     DIVERTED(Category.UNKNOWN, "the application moved a message to another place"),

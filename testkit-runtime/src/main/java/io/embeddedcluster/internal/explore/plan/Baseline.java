@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param untriedLinks the links without requests, or with requests that they cannot read, each with its reason
  * @param adviceOnData what the user must do so that each run has the same data; empty for nothing
  * @param againstSkippedTime why the application needs real time; empty if it does not
+ * @param calledMethods through which the test has called its application, while the application wrote
  */
 public record Baseline(
         MomentCounts counts,
@@ -48,5 +49,6 @@ public record Baseline(
         List<String> untriedLinks,
         String adviceOnData,
         String againstSkippedTime,
+        Set<String> calledMethods,
         long seed)
         implements Serializable {}

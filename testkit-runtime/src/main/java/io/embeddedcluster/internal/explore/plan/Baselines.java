@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.plan;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
@@ -18,15 +19,36 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The two runs without faults from which an exploration plans, and the hold that the test bears. */
-public record Baselines(Baseline first, Baseline second, Hold hold) implements Serializable {
+/**
+ * The two runs without faults from which an exploration plans, and the hold that the test bears.
+ *
+ * @param calls of two further runs; empty if no runs have shown the calls of the test
+ */
+public record Baselines(Baseline first, Baseline second, Hold hold, List<TestCalls> calls) implements Serializable {
 
     /** So many steps of a retry loop still count as progress. */
     private static final int SPARE_STEPS = 5;
 
+    /** Joins two runs whose calls are not known. */
+    public Baselines(Baseline first, Baseline second, Hold hold) {
+        this(first, second, hold, List.of());
+    }
+
     /** {@return the same runs with another hold} */
     public Baselines with(Hold other) {
-        return new Baselines(first, second, other);
+        return new Baselines(first, second, other, calls);
+    }
+
+    /** {@return the same runs with the calls of their test} */
+    public Baselines with(List<TestCalls> observed) {
+        return new Baselines(first, second, hold, observed);
+    }
+
+    /** {@return the {@link Baseline#calledMethods} that both runs have} */
+    public Set<String> calledMethods() {
+        return first.calledMethods().stream()
+                .filter(second.calledMethods()::contains)
+                .collect(Collectors.toSet());
     }
 
     /** {@return the moments of the application that both runs have} */
@@ -67,7 +89,8 @@ public record Baselines(Baseline first, Baseline second, Hold hold) implements S
                 Collections.min(List.of(first.longestGap(), second.longestGap())),
                 first.counts().ownCalls(),
                 first.counts().inputCount(),
-                hold.lineAfterLoops());
+                hold.lineAfterLoops(),
+                calls.isEmpty() ? null : calls);
     }
 
     private static Set<String> union(Stream<Set<String>> sets) {

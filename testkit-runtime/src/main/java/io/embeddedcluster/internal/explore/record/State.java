@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.explore.record;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +14,15 @@ import java.util.stream.Stream;
  * @param hasStores false if a server could not show its keys, znodes or tables
  */
 public record State(Map<String, Place> places, boolean hasStores) implements Serializable {
+
+    /** {@return an equal state that shares its unchanged places with an earlier state, so that both need less room} */
+    public State sharingWith(State earlier) {
+        Map<String, Place> shared = new TreeMap<>(places);
+        shared.replaceAll((name, place) -> Optional.ofNullable(earlier.places.get(name))
+                .filter(place::equals)
+                .orElse(place));
+        return new State(shared, hasStores);
+    }
 
     /** The kinds of places. */
     public enum Kind {

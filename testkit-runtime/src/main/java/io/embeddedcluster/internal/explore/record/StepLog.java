@@ -129,6 +129,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** For each instance, when it has last started. */
     private final Map<String, Long> startNanos = new LinkedHashMap<>();
 
+    private final Map<String, Long> refusedNanos = new LinkedHashMap<>();
     private final Arrivals arrivals = new Arrivals();
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
@@ -150,6 +151,9 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         noteClient(occurrence);
         noteInstance(occurrence);
         noteStep(occurrence);
+        if (occurrence.request().isUnprepared() && refusedNanos.size() < MOST_KINDS) {
+            occurrence.stepNames().forEach(name -> refusedNanos.put(name, System.nanoTime()));
+        }
         if (occurrence.isStep(occurrence.role())) {
             staleWrites.add(occurrence);
             boolean isWork = occurrence.isEffect()
@@ -211,7 +215,11 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
 
     /** {@return the steps so far, for the record of the run} */
     public synchronized Steps record() {
-        return new Steps(kinds(), List.copyOf(effects), new LinkedHashMap<>(startNanos));
+        return new Steps(
+                kinds(),
+                List.copyOf(effects),
+                new LinkedHashMap<>(startNanos),
+                refusedNanos.isEmpty() ? null : new LinkedHashMap<>(refusedNanos));
     }
 
     private void noteClient(Occurrence occurrence) {

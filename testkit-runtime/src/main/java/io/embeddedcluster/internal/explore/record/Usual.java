@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param gap the longest time without progress; the lower time of the runs, because a slow start of one run must not count
  * @param inputCount how many requests with input of the test the servers have handled
  * @param lineAfterLoops from which on the test method has surely left each loop in which it sends and waits; zero without such a loop
+ * @param calls of two further runs without faults; null if no runs have shown the calls of the test
  */
 public record Usual(
         List<Work> works,
@@ -28,7 +29,8 @@ public record Usual(
         Duration gap,
         OwnCalls ownCalls,
         int inputCount,
-        int lineAfterLoops)
+        int lineAfterLoops,
+        @Nullable List<TestCalls> calls)
         implements Serializable {
 
     /** {@return the kinds of work that a complete run has, in the order of their first steps} */

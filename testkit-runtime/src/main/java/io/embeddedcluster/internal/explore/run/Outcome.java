@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Baseline;
+import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.report.Picture;
@@ -43,7 +44,7 @@ public final class Outcome implements Serializable {
     private final Kind kind;
     private final String text;
 
-    /** A {@link Baseline}, a {@link Hold} or a {@link RunReport}, if the run has a result. */
+    /** A {@link Baseline}, a {@link Hold}, {@link TestCalls} or a {@link RunReport}, if the run has a result. */
     private final @Nullable Serializable result;
 
     private final Picture page;
@@ -198,6 +199,10 @@ public final class Outcome implements Serializable {
 
     Optional<Hold> hold() {
         return result instanceof Hold hold ? Optional.of(hold) : Optional.empty();
+    }
+
+    Optional<TestCalls> calls() {
+        return result instanceof TestCalls calls ? Optional.of(calls) : Optional.empty();
     }
 
     /** {@return the result of a run without faults} */

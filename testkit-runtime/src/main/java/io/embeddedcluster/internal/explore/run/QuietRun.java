@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.plan.Timing;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounter;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import io.embeddedcluster.internal.explore.record.CalledMethods;
 import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.StateReader;
 import io.embeddedcluster.internal.explore.record.StepLog;
@@ -145,6 +146,9 @@ public final class QuietRun extends Run {
         JoinedWorld world = trial.world();
         MomentCounter counter = MomentCounter.begin(world.moments(), callers);
         StepLog log = StepLog.begin(world.moments());
+        CalledMethods called = CalledMethods.begin(
+                world.moments(),
+                callers.code().filter(any -> isBaseline && Timing.ofThisJvm().affordsRest()));
         TestWaits waits = new TestWaits(world.moments(), callers.code(), this::noteWait);
         return new Execution() {
             @Override
@@ -155,6 +159,7 @@ public final class QuietRun extends Run {
             @Override
             public void testHasEnded() {
                 waits.close();
+                called.close();
                 counter.testHasEnded();
             }
 
@@ -172,7 +177,8 @@ public final class QuietRun extends Run {
                                 .ifPresent(failure.get()::addSuppressed);
                         throw failed(failure.get());
                     }
-                    Baseline baseline = isBaseline ? baseline(trial, counter, countsOfSetUp, log) : null;
+                    Baseline baseline =
+                            isBaseline ? baseline(trial, counter, countsOfSetUp, log, called.methods()) : null;
                     check(world);
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
                     end(Outcome.passed(baseline, page)
@@ -208,7 +214,12 @@ public final class QuietRun extends Run {
         }
     }
 
-    private Baseline baseline(Trial trial, MomentCounter counter, @Nullable MomentCounts countsOfSetUp, StepLog log) {
+    private Baseline baseline(
+            Trial trial,
+            MomentCounter counter,
+            @Nullable MomentCounts countsOfSetUp,
+            StepLog log,
+            Set<String> calledMethods) {
         JoinedWorld world = trial.world();
         Timing timing = Timing.ofThisJvm();
         Duration time = elapsed();
@@ -259,6 +270,7 @@ public final class QuietRun extends Run {
                 untriedLinks,
                 ofMembers(world, RunLimits::adviceOnData).orElse(""),
                 ofMembers(world, RunLimits::againstSkippedTime).orElse(""),
+                calledMethods,
                 world.seed());
     }
 

@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.explore.run.hold.HeldTest;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;
 import io.embeddedcluster.internal.moment.Progress;
-import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
@@ -17,7 +16,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A run without faults that holds the test as if a fault had come. A test that must see a state in between fails in this run. */
-public final class Rehearsal extends Run {
+public final class Rehearsal extends HeldRun {
 
     private static final long serialVersionUID = 1L;
 
@@ -26,7 +25,7 @@ public final class Rehearsal extends Run {
 
     /** Holds the test for the usual rest, but at least for this time. */
     public Rehearsal(Baselines baselines, Duration leastRest) {
-        super(QuietRun.NAME + ", held until rest");
+        super(", held until rest");
         this.baselines = baselines;
         this.leastRest = leastRest;
     }
@@ -56,11 +55,6 @@ public final class Rehearsal extends Run {
     }
 
     @Override
-    public boolean hasFaults() {
-        return false;
-    }
-
-    @Override
     public Duration limit() {
         return QuietRun.LIMIT;
     }
@@ -78,40 +72,14 @@ public final class Rehearsal extends Run {
                 () -> elapsed().minus(held.uncounted()).compareTo(limit()) > 0);
         TestWaits waits = new TestWaits(
                 world.moments(), callers.code(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
-        return new Execution() {
-            @Override
-            public JoinedWorld world() {
-                return world;
-            }
-
-            @Override
-            public void testHasEnded() {
-                waits.close();
-                watchdog.close();
-                clock.close();
-                progress.close();
-            }
-
-            @Override
-            public void finish(Optional<Throwable> failure) throws Throwable {
-                if (failure.isPresent()) {
-                    throw dismiss(failure.get());
-                }
-                end(Outcome.passed(held.learned(), Picture.NONE));
-            }
-        };
-    }
-
-    @Override
-    public Throwable afterFailedCleanup(Throwable failure) {
-        Dismissal dismissal = dismiss(failure);
-        end(outcome().withFailedCleanup());
-        return dismissal;
-    }
-
-    private Dismissal dismiss(Throwable failure) {
-        end(Outcome.withoutResult(FailureText.beginning(failure)));
-        return new Dismissal(
-                "the test fails if the testkit holds it: " + outcome().text());
+        return holding(
+                world,
+                () -> {
+                    waits.close();
+                    watchdog.close();
+                    clock.close();
+                    progress.close();
+                },
+                held::learned);
     }
 }

@@ -38,6 +38,11 @@ public record RunReport(
         List<LaterMoments.SecondFault> secondFaults)
         implements Serializable {
 
+    /** {@return whether the testkit has held the test after a fault} */
+    public boolean wasHeld() {
+        return !longestHold.isZero();
+    }
+
     /** {@return texts of which two failures share one if they show one bug} Faults of two servers can lead one line of the application to the same harm. */
     public List<String> signatures() {
         return line == null || evidence.differences().isEmpty() || evidence.hasWorkLeft()

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.explore.record.Sends;
 import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.explore.record.Steps;
+import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Waits;
@@ -23,6 +24,7 @@ import io.embeddedcluster.internal.source.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -61,6 +63,18 @@ final class GivenRun {
     boolean keepsApplication = true;
     boolean hasOnlyListenersOfTest;
     int lineAfterLoops;
+
+    @Nullable
+    List<TestCalls> calls;
+
+    /** Replaces the state of the rows. */
+    @Nullable
+    State state;
+
+    List<StepLog.Kind> furtherSteps = List.of();
+
+    @Nullable
+    Map<String, Long> refusedNanos;
 
     static long second(int number) {
         return Duration.ofSeconds(number).toNanos();
@@ -111,7 +125,8 @@ final class GivenRun {
                 Duration.ZERO,
                 new OwnCalls(Set.of("orders"), true),
                 2,
-                lineAfterLoops);
+                lineAfterLoops,
+                calls);
     }
 
     Sends sends() {
@@ -131,7 +146,11 @@ final class GivenRun {
         return record(new FailureRecord(
                 new FailureRecord.Failure(origin, "line 7", anomalies, 7, second(12), isFromClient, isFromOwnCall),
                 waits,
-                new Steps(List.of(inserts), effects, startNanos),
+                new Steps(
+                        Stream.concat(Stream.of(inserts), furtherSteps.stream()).toList(),
+                        effects,
+                        startNanos,
+                        refusedNanos),
                 sends(),
                 traces,
                 new FailureRecord.Surroundings(
@@ -161,7 +180,7 @@ final class GivenRun {
                 usual(),
                 List.of(new FaultRecord(hit, false, wasCutShort, false, second(11))),
                 Map.of(ORDERS, orderCount, INSERT, insertSeconds.size()),
-                state(rows),
+                Objects.requireNonNullElse(state, state(rows)),
                 failure);
     }
 }

@@ -38,7 +38,8 @@ class MissingWorkTest {
                 Duration.ZERO,
                 new OwnCalls(Set.of(), true),
                 0,
-                0);
+                0,
+                null);
 
         assertThat(MissingWork.of(usual, Map.of("SET", count), LongUnaryOperator.identity()))
                 .hasSize(isMissing ? 1 : 0);

@@ -51,6 +51,7 @@ public final class Outcomes {
                 List.of(),
                 "",
                 againstSkippedTime,
+                Set.of(),
                 1);
         return Outcome.passed(baseline, Picture.NONE).with(new SeenStores(Set.of(stores), true));
     }

@@ -70,4 +70,9 @@ final class SqlTraffic extends SystemTraffic {
     public boolean hasBlockingCalls() {
         return true;
     }
+
+    @Override
+    public Set<String> readingHandles() {
+        return Set.of("io.embeddedcluster.sql.SqlLink.rows");
+    }
 }

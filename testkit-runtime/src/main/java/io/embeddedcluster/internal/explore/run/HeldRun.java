@@ -1,0 +1,64 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.io.Serializable;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.parallel.Execution;
+
+/** A run without faults in which the testkit holds the test. A failure only shows that the test does not bear this hold. */
+abstract class HeldRun extends Run {
+
+    private static final long serialVersionUID = 1L;
+
+    HeldRun(String endOfName) {
+        super(QuietRun.NAME + endOfName);
+    }
+
+    @Override
+    public final boolean hasFaults() {
+        return false;
+    }
+
+    /**
+     * Returns the execution of this run.
+     *
+     * @param endOfHold runs as soon as the test method has ended
+     * @param result of a run that has passed
+     */
+    final Execution holding(JoinedWorld world, Runnable endOfHold, Supplier<Serializable> result) {
+        return new Execution() {
+            @Override
+            public JoinedWorld world() {
+                return world;
+            }
+
+            @Override
+            public void testHasEnded() {
+                endOfHold.run();
+            }
+
+            @Override
+            public void finish(Optional<Throwable> failure) throws Throwable {
+                if (failure.isPresent()) {
+                    throw dismiss(failure.get());
+                }
+                end(Outcome.passed(result.get(), Picture.NONE));
+            }
+        };
+    }
+
+    @Override
+    public final Throwable afterFailedCleanup(Throwable failure) {
+        Dismissal dismissal = dismiss(failure);
+        end(outcome().withFailedCleanup());
+        return dismissal;
+    }
+
+    private Dismissal dismiss(Throwable failure) {
+        end(Outcome.withoutResult(FailureText.beginning(failure)));
+        return new Dismissal(
+                "the test fails if the testkit holds it: " + outcome().text());
+    }
+}
