@@ -998,6 +998,7 @@
         <module>verification/testkit-frameworks</module>
         <module>verification/testkit-frameworks-micronaut</module>
         <module>verification/testkit-frameworks-rocketmq</module>
+        <module>verification/testkit-http</module>
         <module>verification/testkit-real-kafka</module>
         <module>verification/testkit-real-kraft</module>
         <module>verification/testkit-real-rocketmq</module>

@@ -1,5 +1,6 @@
 package io.embeddedcluster.corpus;
 
+import io.embeddedcluster.corpus.http.Payer;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.world.World;
@@ -34,6 +35,9 @@ final class PlainRun implements InvocationInterceptor {
         }
         test.skip();
         World world = TestWorlds.of(context);
+        if (code.get().contains("world.httpLink(") && context.getRequiredTestInstance() instanceof Payer payer) {
+            payer.linkStub(world);
+        }
         List<Fault> faults = FAULT.matcher(code.get())
                 .results()
                 .map(fault -> world.faults()

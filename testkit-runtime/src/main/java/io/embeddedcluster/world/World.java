@@ -52,6 +52,16 @@ public interface World extends AutoCloseable {
     ServiceLink link(String name, String address);
 
     /**
+     * As {@link #link}, for a stub that speaks HTTP/1.1. Each request is a moment, such as {@code POST /payments}. Like a real service, the link does the
+     * repeat of a successful idempotent write only once: it gives the stored answer, and the stub sees one request.
+     *
+     * <p>The workers of an exploration open such links by themselves. A plain test needs this method to repeat their finds.
+     *
+     * @throws IllegalArgumentException as for {@link #link}
+     */
+    ServiceLink httpLink(String name, String address);
+
+    /**
      * Starts instances of the application under test, one after another. Each instance is a node that a test, a schedule or an exploration can kill and
      * pause. If a thread of an instance dies of an exception, the test fails.
      *

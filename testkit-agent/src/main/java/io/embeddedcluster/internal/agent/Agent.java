@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ public final class Agent {
      * The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it. On a JDK that it does not know, the
      * agent does less and prints nothing: see {@link #againstAgent} and {@link #againstJumps}.
      *
-     * @param options {@code calls} leaves the clock as it is, and serves only {@link #watchCalls}
+     * @param options {@code calls} leaves the clock as it is, and serves only {@link #watchCalls} and {@link #chooseAddresses}
      */
     public static void premain(String options, Instrumentation jvm) throws UnmodifiableClassException {
         JdkFit jdk = JdkFit.ofThisJvm();
@@ -116,6 +117,21 @@ public final class Agent {
                     .toArray(Class<?>[]::new));
         }
         return () -> WatchedCalls.stop(listener);
+    }
+
+    /**
+     * Lets a function choose the address of each further connection on loopback.
+     *
+     * @param choice gets the address of each connect, on the connecting thread
+     * @throws IllegalStateException in the JVM of a test, in which the agent only observes
+     */
+    public static void chooseAddresses(UnaryOperator<InetSocketAddress> choice)
+            throws ClassNotFoundException, UnmodifiableClassException {
+        if (isAttached) {
+            throw new IllegalStateException("only a worker may redirect a connection");
+        }
+        Detours.use(choice);
+        Objects.requireNonNull(instrumentation).retransformClasses(Class.forName(Detours.NET.replace('/', '.')));
     }
 
     /** Allows or forbids jumps of the clock. */

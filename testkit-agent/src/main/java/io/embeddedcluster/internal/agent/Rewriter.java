@@ -110,7 +110,7 @@ final class Rewriter implements ClassFileTransformer {
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
     private boolean isConcerned(ClassReader type) {
         if (!changesClock) {
-            return WatchedCalls.concerns(type.getClassName());
+            return WatchedCalls.concerns(type.getClassName()) || Detours.concerns(type.getClassName());
         }
         if (JdkPatches.concerns(type.getClassName())
                 || WatchedCalls.concerns(type.getClassName())
@@ -154,6 +154,7 @@ final class Rewriter implements ClassFileTransformer {
                         if (changesClock) {
                             code = forClock(code, loader, original, access, name + descriptor);
                         }
+                        code = Detours.hook(code, original.getClassName(), name + descriptor);
                         return WatchedCalls.hook(
                                 code, access, original.getClassName().replace('/', '.') + "." + name, descriptor);
                     }

@@ -212,4 +212,9 @@ public interface Engine extends AutoCloseable {
     default boolean isAutomatic() {
         return false;
     }
+
+    /** {@return whether this link stands in front of a stub} The instances of an application call it without their own ports. */
+    default boolean isStub() {
+        return false;
+    }
 }

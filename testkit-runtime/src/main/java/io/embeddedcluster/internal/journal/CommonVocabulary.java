@@ -20,6 +20,11 @@ final class CommonVocabulary implements Vocabulary {
     }
 
     @Override
+    public Set<String> faultsOfLinks() {
+        return Vocabulary.words("answer-429 answer-503 no-answer");
+    }
+
+    @Override
     public Set<String> momentaryFaults() {
         return Set.of("reset", "wipe");
     }

@@ -36,6 +36,7 @@ public final class EventJournal implements Journal {
     private final Deque<Numbered> byTest = new ArrayDeque<>();
     private final List<Consumer<JournalEntry>> watchers = new CopyOnWriteArrayList<>();
     private long nextSequence;
+    private long clearedCount;
 
     /**
      * An entry with its place among the entries of all journals of this JVM.
@@ -122,6 +123,13 @@ public final class EventJournal implements Journal {
         return event;
     }
 
+    /** Forgets all events so far. They do not count as dropped. */
+    public synchronized void clear() {
+        byTest.clear();
+        byCluster.clear();
+        clearedCount = nextSequence;
+    }
+
     /** {@return all kept events, oldest first} */
     @Override
     public List<JournalEntry> entries() {
@@ -163,6 +171,6 @@ public final class EventJournal implements Journal {
 
     /** {@return how many events were dropped because the journal was full} */
     public synchronized long droppedCount() {
-        return nextSequence - byTest.size() - byCluster.size();
+        return nextSequence - clearedCount - byTest.size() - byCluster.size();
     }
 }

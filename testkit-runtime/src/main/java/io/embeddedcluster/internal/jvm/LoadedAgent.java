@@ -1,12 +1,14 @@
 package io.embeddedcluster.internal.jvm;
 
 import java.lang.reflect.Method;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,6 +79,15 @@ public final class LoadedAgent {
                 .dropWhile(frame -> !frame.getClassName().equals(HOOKS))
                 .skip(1)
                 .toList();
+    }
+
+    /**
+     * Lets a function choose the address of each further connection on loopback. Only a worker allows this.
+     *
+     * @param choice gets the address of each connect, on the connecting thread
+     */
+    public void chooseAddresses(UnaryOperator<InetSocketAddress> choice) {
+        call("chooseAddresses", choice);
     }
 
     Optional<Object> call(String name, Object... arguments) {

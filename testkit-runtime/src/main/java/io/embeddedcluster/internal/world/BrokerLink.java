@@ -42,6 +42,12 @@ public record BrokerLink(
                 nodes -> new SystemAdapter(nodePrefix + ".nodes", nodes, new SystemTraffic()));
     }
 
+    private ClientRelay relayOrBytes(Host host, ClientRelay bytes) {
+        return relay.apply(host)
+                .map(known -> ProtocolChoice.between(known, bytes))
+                .orElse(bytes);
+    }
+
     /** Opens a link to an address, and shows it to explorations. Its node gets the first free number. Threading: any thread but an event loop. */
     public RunningCluster open(String server, long seed) {
         synchronized (BrokerLink.class) {
@@ -54,18 +60,19 @@ public record BrokerLink(
                     .filter(free -> !taken.contains(free))
                     .findFirst()
                     .orElseThrow();
-            LinkEngine engine = new LinkEngine(name, Relay.resolveUpstream(server), LiveNodes.seedFor(seed), relay) {
-                @Override
-                public Set<Capability> capabilities() {
-                    return Stream.concat(super.capabilities().stream(), Stream.of(NodeCapability.CHECK))
-                            .collect(Collectors.toSet());
-                }
+            LinkEngine engine =
+                    new LinkEngine(name, Relay.resolveUpstream(server), LiveNodes.seedFor(seed), this::relayOrBytes) {
+                        @Override
+                        public Set<Capability> capabilities() {
+                            return Stream.concat(super.capabilities().stream(), Stream.of(NodeCapability.CHECK))
+                                    .collect(Collectors.toSet());
+                        }
 
-                @Override
-                public CheckResult check() {
-                    return new CheckResult(List.of(), name + ": a link cannot look into its broker");
-                }
-            };
+                        @Override
+                        public CheckResult check() {
+                            return new CheckResult(List.of(), name + ": a link cannot look into its broker");
+                        }
+                    };
             return RunningClusters.add(new EngineHandle(
                     engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
                         private final SystemAdapter linked =

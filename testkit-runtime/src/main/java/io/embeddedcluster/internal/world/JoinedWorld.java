@@ -183,6 +183,14 @@ public final class JoinedWorld implements World {
                 name, seed -> LinkHandle.clusterOf(name, new LinkEngine(name, Relay.resolveUpstream(address), seed))));
     }
 
+    @Override
+    public ServiceLink httpLink(String name, String address) {
+        return new LinkHandle(addLink(
+                name,
+                seed -> StubLink.byHand(name, Relay.resolveUpstream(address), seed)
+                        .cluster()));
+    }
+
     /**
      * Returns the inside of a world.
      *

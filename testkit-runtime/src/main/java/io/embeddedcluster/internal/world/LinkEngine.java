@@ -18,40 +18,56 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.ForeignPort;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Runs one node that passes each connection on to a service. So a link to a service has the faults, the journal and the lane of any node. */
 class LinkEngine extends LiveEngine {
 
+    private final LiveNodes live;
     private final NodeControl node;
-    private final InetSocketAddress service;
+    private final InetSocketAddress address;
     private final TargetWatch watch;
+    private volatile InetSocketAddress service;
     private volatile boolean followsService;
 
     LinkEngine(String name, InetSocketAddress service, long seed) {
-        this(name, service, seed, host -> Optional.empty());
+        this(name, service, seed, (host, bytes) -> bytes);
     }
 
-    /** @param protocol empty if all connections pass as bytes */
-    LinkEngine(String name, InetSocketAddress service, long seed, Function<Host, Optional<ClientRelay>> protocol) {
+    /** @param protocol gets the relay that passes each connection as bytes, and returns the relay of the link */
+    LinkEngine(String name, InetSocketAddress service, long seed, BiFunction<Host, ClientRelay, ClientRelay> protocol) {
         this(new LiveNodes(seed), name, service, protocol);
     }
 
     private LinkEngine(
-            LiveNodes live, String name, InetSocketAddress service, Function<Host, Optional<ClientRelay>> protocol) {
+            LiveNodes live,
+            String name,
+            InetSocketAddress service,
+            BiFunction<Host, ClientRelay, ClientRelay> protocol) {
         super(live);
+        this.live = live;
         this.service = service;
         NodeSlot<Forwarder> slot = live.add(
                 new NodeName(name),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new Forwarder(host, service, this::onConnectionEnded, protocol.apply(host)));
+                host -> new Forwarder(host, protocol));
         watch = new TargetWatch(slot, service);
+        address = slot.address();
         node = new SlotControl(1, slot);
         slot.start();
         live.markUp();
+    }
+
+    /** Passes all further connections on to another service, and returns the address of the link. */
+    InetSocketAddress leadTo(InetSocketAddress other) {
+        service = other;
+        return address;
+    }
+
+    boolean hasDefect() {
+        return !live.defects().isEmpty();
     }
 
     /** This is not the default, because a client that calls at once after a start of the service could get a refusal. */
@@ -103,20 +119,27 @@ class LinkEngine extends LiveEngine {
         throw new UnsupportedOperationException("a link promises nothing");
     }
 
-    private record Forwarder(
-            Host host, InetSocketAddress service, Runnable whenConnectionEnded, Optional<ClientRelay> protocol)
-            implements NodeProgram {
+    private final class Forwarder implements NodeProgram {
+
+        private final Host host;
+        private final ClientRelay relay;
+
+        Forwarder(Host host, BiFunction<Host, ClientRelay, ClientRelay> protocol) {
+            this.host = host;
+            relay = protocol.apply(
+                    host,
+                    (client, connect) -> new LinkConversation(host, client.peer(), LinkEngine.this::onConnectionEnded)
+                            .join(client, connect));
+        }
 
         @Override
         public void start() {
-            String address = service.getAddress().getHostAddress();
-            ClientRelay bytes = (client, connect) ->
-                    new LinkConversation(host, client.peer(), whenConnectionEnded).join(client, connect);
-            ClientRelay relay =
-                    protocol.map(known -> ProtocolChoice.between(known, bytes)).orElse(bytes);
-            host.network()
-                    .listen(client ->
-                            relay.join(client, handler -> host.network().connect(address, service.getPort(), handler)));
+            host.network().listen(client -> {
+                InetSocketAddress to = service;
+                return relay.join(
+                        client,
+                        handler -> host.network().connect(to.getAddress().getHostAddress(), to.getPort(), handler));
+            });
         }
 
         @Override

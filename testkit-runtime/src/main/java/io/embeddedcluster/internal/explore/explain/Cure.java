@@ -16,6 +16,7 @@ enum Cure {
     AWAIT_REPLICAS("count a write as done only when it is durable", "an-acknowledged-write-is-lost"),
     CONFIRM_LAST("confirm or mark a message only after all its work is stored", "work-is-lost-in-a-crash"),
     RETRY("try again until the work is done, and skip nothing", "work-is-dropped-after-an-error"),
+    TIME_OUT("give each call a timeout, and then try again", "a-call-waits-for-ever"),
     SURVIVE("let the consumer go on after an error", "the-application-makes-no-progress"),
     PREPARE_AGAIN("create groups and load scripts again whenever the server lacks them", "a-server-comes-back-empty"),
     ONE_TRANSACTION(
@@ -31,6 +32,10 @@ enum Cure {
     }
 
     static Optional<Cure> of(FindKind kind, FailedTest failed, List<Step> steps) {
+        if ((kind == FindKind.LOST || kind == FindKind.STUCK)
+                && failed.times().hits().allMatch(hit -> hit.fault().equals("no-answer"))) {
+            return Optional.of(TIME_OUT);
+        }
         return switch (kind) {
             case LOST -> ofLoss(failed);
             case HALF_DONE -> Optional.of(ONE_TRANSACTION);

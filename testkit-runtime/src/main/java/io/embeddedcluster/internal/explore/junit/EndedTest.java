@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.stub.StubUse;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.Explored;
 import io.embeddedcluster.internal.explore.summary.Summary;
@@ -237,7 +238,8 @@ final class EndedTest {
                     new OwnJvmRunner(
                             exploration.test(),
                             isAlone(),
-                            (run, seed, agent) -> execute(new Execute(test, run, seed, false, false), agent, runs)),
+                            (run, seed, agent) ->
+                                    execute(new Execute(test, run, seed, false, false, StubUse.NONE), agent, runs)),
                     test,
                     suite);
         } catch (PlanException refusal) {

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
 import io.embeddedcluster.internal.explore.run.SetUpPlace;
 import io.embeddedcluster.internal.explore.run.kept.KeptContext;
+import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.explore.run.worker.SelfAttachment;
 import io.embeddedcluster.internal.explore.run.worker.WorkerPool;
 import io.embeddedcluster.internal.explore.setting.LinesOfSeveralTests;
@@ -71,6 +72,11 @@ final class ExploringJvm implements Bridge.Explorer {
     /** {@return the watch of the present run's setup} Only a worker has it. */
     Optional<SetUp> setUp() {
         return worker.flatMap(WorkerMain::setUp);
+    }
+
+    /** {@return the links in front of the stubs of the tests} Only a worker has them. */
+    Optional<StubLinks> stubs() {
+        return worker.map(WorkerMain::stubs);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Trial;
 import io.embeddedcluster.internal.explore.run.caller.CallWatch;
 import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
+import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.FailureFile;
 import io.embeddedcluster.internal.junit.Symptom;
@@ -47,9 +48,7 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
     /** Ends a run, and returns its failure. All interceptors have returned, so a {@code @Timeout} counts only the test's own time. JUnit reports a dismissed run as aborted. */
     static Optional<Throwable> finish(Run run, ExtensionContext context, Optional<Throwable> failure) {
         try {
-            run.finish(failure.map(thrown -> thrown instanceof TestAbortedException
-                    ? new Dismissal(String.valueOf(thrown.getMessage()))
-                    : thrown));
+            observe(run, failure);
             return Optional.empty();
         } catch (Throwable thrown) {
             if (run.hasFaults()) {
@@ -57,6 +56,16 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
                 FailureFile.compareWith(context, run.withoutFaults());
             }
             return Optional.of(forJunit(thrown));
+        }
+    }
+
+    private static void observe(Run run, Optional<Throwable> failure) throws Throwable {
+        try {
+            run.finish(failure.map(thrown -> thrown instanceof TestAbortedException
+                    ? new Dismissal(String.valueOf(thrown.getMessage()))
+                    : thrown));
+        } finally {
+            ExploringJvm.get().stubs().ifPresent(StubLinks::leave);
         }
     }
 
@@ -79,6 +88,7 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
         Runnable withCallers = () -> {
             RequestCallers callers = beginCallers();
             ExploringJvm.get().keptApplication().ifPresent(kept -> kept.testBegins(world()));
+            ExploringJvm.get().stubs().ifPresent(stubs -> stubs.enter(world()));
             action.accept(callers);
         };
         ExploringJvm.get()
@@ -118,10 +128,14 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
     @Override
     public String repetition(List<ArmedFault.Aim> aims, boolean needsCheck) {
         return ExploringJvm.get()
-                .undeclaredRun()
-                .filter(any -> !isDeclared())
-                .map(run -> run.repetition() + Trial.code(aims, needsCheck))
-                .orElseGet(() -> Trial.super.repetition(aims, needsCheck));
+                        .undeclaredRun()
+                        .filter(any -> !isDeclared())
+                        .map(run -> run.repetition() + Trial.code(aims, needsCheck))
+                        .orElseGet(() -> Trial.super.repetition(aims, needsCheck))
+                + ExploringJvm.get()
+                        .stubs()
+                        .map(stubs -> stubs.repetition(aims))
+                        .orElse("");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.junit.WorkerOrders.Executed;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.stub.StubUse;
 import io.embeddedcluster.internal.explore.run.way.Workers;
 import io.embeddedcluster.internal.explore.run.worker.WorkerCommand;
 import io.embeddedcluster.internal.explore.run.worker.WorkerJvm;
@@ -58,6 +59,9 @@ final class JunitWorkers implements Workers {
     private Optional<AgentFit> agent = Optional.empty();
     private boolean keepsContext;
     private List<Runnable> lentPorts = List.of();
+
+    /** In the runs without faults. */
+    private volatile StubUse stubs = StubUse.NONE;
 
     /** Whether a run without faults has left files. */
     private volatile boolean hasLeftFiles;
@@ -123,20 +127,22 @@ final class JunitWorkers implements Workers {
 
     @Override
     public Runner runner(boolean skipsTime) {
-        WorkerCommand command = command(context, skipsTime);
+        // The agent cannot lead the connections of a native transport to a link.
+        WorkerCommand usual = command(context, skipsTime);
+        WorkerCommand command = stubs.hasCalls() ? usual.withoutNativeTransports() : usual;
         return new Runner() {
             @Override
             public CompletableFuture<Outcome> begin(Run run, long seed) {
                 return JunitWorkers.this.begin(
-                        command, new Execute(test, run, seed, false, keepsContext), new CountDownLatch(0));
+                        command, new Execute(test, run, seed, false, keepsContext, stubs), new CountDownLatch(0));
             }
 
             @Override
             public List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
                 CountDownLatch meeting = new CountDownLatch(runs.size());
                 return runs.stream()
-                        .map(run ->
-                                JunitWorkers.this.begin(command, new Execute(test, run, seed, true, false), meeting))
+                        .map(run -> JunitWorkers.this.begin(
+                                command, new Execute(test, run, seed, true, false, stubs), meeting))
                         .toList();
             }
         };
@@ -209,6 +215,7 @@ final class JunitWorkers implements Workers {
             unrestored.addAll(executed.unrestored());
             if (!order.run().hasFaults()) {
                 noteFiles(executed);
+                noteStubs(executed.stubs());
             }
             if (executed.outcome().isReported()) {
                 System.out.print(
@@ -228,6 +235,10 @@ final class JunitWorkers implements Workers {
                 pool.end(List.of(worker));
             }
         }
+    }
+
+    private synchronized void noteStubs(StubUse ofRun) {
+        stubs = stubs.plus(ofRun);
     }
 
     private void noteFiles(Executed executed) {
@@ -270,7 +281,8 @@ final class JunitWorkers implements Workers {
                                 "The workers cannot skip idle time",
                                 agent.orElse(AgentFit.WHOLE).againstJumps()),
                         remark("The workers could not skip all idle time", againstJumps.get()),
-                        remark("Each case needs a new application context", againstKeeping.get()))
+                        remark("Each case needs a new application context", againstKeeping.get()),
+                        stubs.remarks().stream().sorted())
                 .flatMap(some -> some)
                 .toList();
     }
@@ -286,7 +298,7 @@ final class JunitWorkers implements Workers {
 
     @Override
     public boolean differFromOwnJvm() {
-        return (hasLeftFiles && !hasPassedWithoutFiles) || WorkerProperties.differ();
+        return (hasLeftFiles && !hasPassedWithoutFiles) || WorkerProperties.differ() || stubs.hasCalls();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.stub.UnlinkedCalls;
 import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Executes the runs of one exploration in the JVM of the test. Threading: the thread of the exploration. */
@@ -18,6 +20,7 @@ final class OwnJvmRunner implements Runner {
     private final ExtensionContext test;
     private final Execution execution;
     private final boolean isAlone;
+    private final UnlinkedCalls httpCalls;
     private Optional<LoadedAgent> agent = Optional.empty();
     private Optional<String> againstAgent = Optional.empty();
 
@@ -31,6 +34,7 @@ final class OwnJvmRunner implements Runner {
         this.test = test;
         this.isAlone = isAlone;
         this.execution = execution;
+        httpCalls = new UnlinkedCalls(test.getRequiredTestClass());
     }
 
     /** Executes a run without the old stores of Kafka Streams, unless other tests can start Streams meanwhile. */
@@ -45,7 +49,13 @@ final class OwnJvmRunner implements Runner {
 
     @Override
     public CompletableFuture<Outcome> begin(Run run, long seed) {
-        return withoutOldStores(test, () -> execution.begin(run, seed, agent));
+        Runnable endOfWatch =
+                agent.filter(any -> !run.hasFaults()).map(httpCalls::watch).orElse(() -> {});
+        try {
+            return withoutOldStores(test, () -> execution.begin(run, seed, agent));
+        } finally {
+            endOfWatch.run();
+        }
     }
 
     @Override
@@ -63,9 +73,9 @@ final class OwnJvmRunner implements Runner {
 
     @Override
     public List<String> remarks() {
-        return againstAgent.stream()
+        Stream<String> ofAgent = againstAgent.stream()
                 .map(reason -> "The testkit sees only the calls in which the test's own thread waits, because " + reason
-                        + ". So a fault can hit other sends of the test.")
-                .toList();
+                        + ". So a fault can hit other sends of the test.");
+        return Stream.concat(ofAgent, httpCalls.remark().stream()).toList();
     }
 }

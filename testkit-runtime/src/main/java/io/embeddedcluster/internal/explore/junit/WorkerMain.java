@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.explore.run.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.kept.KeptRuns;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
+import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.explore.run.worker.Leftovers;
 import io.embeddedcluster.internal.explore.run.worker.ParentJvm;
 import io.embeddedcluster.internal.explore.run.worker.TemporaryFolders;
@@ -53,6 +54,7 @@ final class WorkerMain {
     private final Leftovers leftovers = new Leftovers();
     private final TemporaryFolders folders = new TemporaryFolders();
     private final StoreWatch stores = StoreWatch.ofWorker();
+    private final StubLinks stubs = StubLinks.watch(agent);
     private final Properties ownProperties = (Properties) System.getProperties().clone();
     private final Map<String, Optional<String>> parameters = new ConcurrentHashMap<>();
     private final ScheduledThreadPoolExecutor alarms =
@@ -94,6 +96,10 @@ final class WorkerMain {
 
     Optional<SetUp> setUp() {
         return setUp;
+    }
+
+    StubLinks stubs() {
+        return stubs;
     }
 
     private void serve() {
@@ -184,6 +190,9 @@ final class WorkerMain {
     }
 
     private <T> T withSetUp(Run run, Execute order, Supplier<T> execution) {
+        // If the application repeats a write without a fault too, the test expects the repeat at its stub.
+        stubs.beginRun(
+                moment -> run.hasFaults() && !order.usualUse().repeatedMoments().contains(moment));
         try (SetUp watch = new SetUp(run, order.test().id(), agent)) {
             setUp = Optional.of(watch);
             return execution.get();
@@ -222,6 +231,7 @@ final class WorkerMain {
         properties.putAll(next.properties());
         System.getProperties().putAll(properties);
         System.getProperties().keySet().retainAll(properties.keySet());
+        stubs.beginTest(next.id());
     }
 
     private Optional<String> parameter(String key) {
@@ -268,7 +278,8 @@ final class WorkerMain {
                 kept.obstacle().orElse(""),
                 keptContext.isEmpty() && leftovers.spoilWorker(),
                 Bridge.data().takeUnrestored(),
-                folders.hasData()));
+                folders.hasData(),
+                stubs.takeUse()));
     }
 
     /** JUnit wraps the failure of a resource that it closes, or adds it to an earlier failure. */

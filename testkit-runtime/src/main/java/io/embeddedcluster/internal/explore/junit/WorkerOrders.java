@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.stub.StubUse;
 import io.embeddedcluster.internal.jvm.AgentFit;
 import java.io.Serializable;
 import java.util.List;
@@ -28,12 +29,13 @@ final class WorkerOrders {
      *
      * @param meetsOthers whether the worker asks {@link Ready} before the test method begins
      * @param keepsContext whether the settings and the stores of the test let runs share an application context
+     * @param usualUse of stubs, in the runs without faults so far
      */
-    record Execute(ExploredTest test, Run run, long seed, boolean meetsOthers, boolean keepsContext)
+    record Execute(ExploredTest test, Run run, long seed, boolean meetsOthers, boolean keepsContext, StubUse usualUse)
             implements Serializable {
 
         Execute with(Run other) {
-            return new Execute(test, other, seed, meetsOthers, keepsContext);
+            return new Execute(test, other, seed, meetsOthers, keepsContext, usualUse);
         }
     }
 
@@ -57,7 +59,8 @@ final class WorkerOrders {
             String againstKeeping,
             boolean isSpoiled,
             List<String> unrestored,
-            boolean hasTemporaryFiles)
+            boolean hasTemporaryFiles,
+            StubUse stubs)
             implements Serializable {}
 
     /** The answer of a worker whose run has not ended in skipped time either. */

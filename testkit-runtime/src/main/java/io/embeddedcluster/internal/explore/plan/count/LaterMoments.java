@@ -73,7 +73,8 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             noteRepetition(occurrence);
         }
         if (counts.size() < MOST_NAMES
-                && occurrence.instance().isEmpty() == moments.applications().isEmpty()) {
+                && (occurrence.instance().isEmpty() == moments.applications().isEmpty()
+                        || occurrence.member().engine().isStub())) {
             // The reconnects of a client are alike, whatever their subjects are.
             Stream<String> names =
                     occurrence.isWork() && !occurrence.request().subjects().isEmpty()

@@ -280,8 +280,10 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 first.subjects().stream().anyMatch(subject -> subject.kind().isEmpty()));
     }
 
-    /** Without servers, the other end of a client can be an instance that listens. */
+    /** Without servers, the other end of a client can be an instance that listens. And an instance calls a stub without its own ports. */
     private static boolean mayReachInstance(Occurrence occurrence) {
-        return !occurrence.isEffect() && !occurrence.member().systemFaults().hasServers();
+        return !occurrence.isEffect()
+                && (!occurrence.member().systemFaults().hasServers()
+                        || occurrence.member().engine().isStub());
     }
 }

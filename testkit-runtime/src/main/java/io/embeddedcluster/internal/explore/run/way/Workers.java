@@ -31,7 +31,7 @@ public interface Workers {
     /** {@return what the runs so far have changed in databases, and the workers could not undo} */
     List<String> unrestored();
 
-    /** {@return whether a run in the JVM of the test would have other servers, or would meet the temporary files of the ordinary test} */
+    /** {@return whether a run in the JVM of the test would have other servers, would lack the links of stubs, or would meet the temporary files of the ordinary test} */
     boolean differFromOwnJvm();
 
     /** Ends all workers, so that they keep no port and no file. The next run gets a new worker. */

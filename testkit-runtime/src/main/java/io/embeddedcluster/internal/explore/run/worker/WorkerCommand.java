@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  *
  * @param classPath as URLs
  * @param skipsTime otherwise the agent only watches the calls of clients
+ * @param allowsNativeTransports whether Netty may use other sockets than the JDK's
  */
-public record WorkerCommand(String mainClass, List<String> classPath, boolean skipsTime) {
+public record WorkerCommand(
+        String mainClass, List<String> classPath, boolean skipsTime, boolean allowsNativeTransports) {
 
     /** A worker is short-lived and shares the cores, so the second compiler and a parallel collector cost more than they save. */
     private static final List<String> DEFAULTS = List.of(
@@ -68,7 +70,13 @@ public record WorkerCommand(String mainClass, List<String> classPath, boolean sk
                                         .map(url -> url.toString().replace(" ", "%20")))
                         .distinct()
                         .toList(),
-                skipsTime);
+                skipsTime,
+                !skipsTime);
+    }
+
+    /** {@return this command for a worker whose agent must see each connect} */
+    public WorkerCommand withoutNativeTransports() {
+        return new WorkerCommand(mainClass, classPath, skipsTime, false);
     }
 
     /** @param folder for the files of this command; they are written once */
@@ -78,8 +86,10 @@ public record WorkerCommand(String mainClass, List<String> classPath, boolean sk
         if (inherited.stream().noneMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
             words.add("-XX:+UseSerialGC");
         }
-        if (skipsTime) {
+        if (!allowsNativeTransports) {
             words.add(WITHOUT_NATIVE_TRANSPORTS);
+        }
+        if (skipsTime) {
             words.add(REPEATED_STARTS);
         }
         words.addAll(inherited);

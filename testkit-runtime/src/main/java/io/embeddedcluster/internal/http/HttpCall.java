@@ -1,0 +1,88 @@
+package io.embeddedcluster.internal.http;
+
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.host.live.http.HttpHead;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * One whole request of a client.
+ *
+ * @param body as a text of a limited length, which differs for different bodies
+ * @param bytes as the stub gets them
+ * @param hasGotContinue whether the link itself has asked the client for the body
+ * @spec https://www.rfc-editor.org/rfc/rfc9110#section-9.2 Common Method Properties
+ */
+record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean hasGotContinue) {
+
+    /** The methods that change nothing. */
+    static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
+
+    private static final Set<String> IDEMPOTENT_WRITES = Set.of("PUT", "DELETE");
+
+    /** A segment with a digit, unless it is the version of an API. */
+    private static final Pattern ID = Pattern.compile("(?<=/)(?!v\\d{1,2}(?:/|$))[^/\\d]*\\d[^/]*");
+
+    /** The routes with which a test controls WireMock and MockServer. */
+    private static final Pattern ADMIN = Pattern.compile("/(__admin|mockserver)(/.*)?");
+
+    /** A request to a proxy has the whole URL. */
+    private static final Pattern AROUND_PATH = Pattern.compile("^http://[^/]*|\\?.*");
+
+    String method() {
+        return head.method();
+    }
+
+    String path() {
+        return AROUND_PATH.matcher(head.target()).replaceAll("");
+    }
+
+    private String route() {
+        return ID.matcher(path()).replaceAll("#");
+    }
+
+    /** {@return a name such as <code>POST /orders/#/items</code>} */
+    String moment() {
+        return method() + " " + route();
+    }
+
+    EdgeRequest atEdge(String peer) {
+        return new EdgeRequest(method(), peer, "", 0, new TreeSet<>(Set.of(RequestSubject.phrase(route()))), false);
+    }
+
+    /** {@return what distinguishes this request from the other requests of its moment} */
+    String value() {
+        return head.target().equals(route()) ? body : (head.target() + " " + body).strip();
+    }
+
+    boolean isForAdmin() {
+        return ADMIN.matcher(path()).matches();
+    }
+
+    boolean isSafe() {
+        return SAFE.contains(method());
+    }
+
+    /** Providers put their own words before the name of the header, as in {@code X-Idempotency-Key}. */
+    Optional<String> idempotencyKey() {
+        return head.headers().entrySet().stream()
+                .filter(header -> !isSafe() && header.getKey().endsWith("idempotency-key"))
+                .map(Map.Entry::getValue)
+                .filter(key -> !key.isBlank())
+                .findFirst();
+    }
+
+    /** {@return a text that only the repeats of this request share; empty if a real service would do a repeat again} */
+    Optional<String> identity() {
+        String request = method() + " " + head.target();
+        return idempotencyKey()
+                .map(key -> request + " key " + key)
+                .or(() -> Optional.of(request + " body " + body)
+                        .filter(any -> isSafe() || IDEMPOTENT_WRITES.contains(method())));
+    }
+}
