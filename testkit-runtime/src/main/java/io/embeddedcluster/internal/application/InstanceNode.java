@@ -1,12 +1,14 @@
 package io.embeddedcluster.internal.application;
 
 import io.embeddedcluster.internal.catalog.ClientAddresses;
+import io.embeddedcluster.internal.edge.RelayedPorts;
 import io.embeddedcluster.internal.engine.live.ForwardingHandler;
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -92,10 +94,11 @@ record InstanceNode(Host host, Incarnation incarnation, Callers callers) impleme
 
             @Override
             public void onOpen() {
-                forgetting = callers.add(
-                        route.node().name(),
-                        "client " + Objects.requireNonNull(server).localAddress(),
-                        incarnation);
+                String address = Objects.requireNonNull(server).localAddress();
+                List<Runnable> removals = List.of(
+                        callers.add(route.node().name(), "client " + address, incarnation),
+                        RelayedPorts.add(HostPort.portOf(address), HostPort.portOf(client.peer())));
+                forgetting = () -> removals.forEach(Runnable::run);
                 super.onOpen();
             }
 

@@ -28,23 +28,30 @@ public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> po
      *
      * @param api of the request; empty if a getter reads it
      * @param getters read the names of the request from the object or its arguments; without getters, the first {@code textCount} texts are the names
+     * @param pathToSubject getters, one after the other, that lead to a subject which the names lack; only a stalled thread needs it
      */
-    public record Call(String method, String api, Kind kind, List<String> getters, int textCount)
+    public record Call(
+            String method, String api, Kind kind, List<String> getters, int textCount, List<String> pathToSubject)
             implements Serializable {
 
         /** {@return a method whose first arguments are the names} */
         public static Call withTexts(String method, String api, int textCount) {
-            return new Call(method, api, Kind.SINGLE, List.of(), textCount);
+            return new Call(method, api, Kind.SINGLE, List.of(), textCount, List.of());
         }
 
         /** {@return a method whose names need getters} */
         public static Call of(String method, String api, String... getters) {
-            return new Call(method, api, Kind.SINGLE, List.of(getters), 0);
+            return new Call(method, api, Kind.SINGLE, List.of(getters), 0, List.of());
         }
 
         /** {@return this method with another kind} */
         public Call as(Kind other) {
-            return new Call(method, api, other, getters, textCount);
+            return new Call(method, api, other, getters, textCount, pathToSubject);
+        }
+
+        /** {@return this method with a {@link #pathToSubject}} */
+        public Call withSubject(String... path) {
+            return new Call(method, api, kind, getters, textCount, List.of(path));
         }
     }
 }

@@ -50,7 +50,7 @@ public interface FaultContext {
         }
     }
 
-    /** As {@link #sleep}, but ends early if the server reports that the connection of the held response has ended. */
+    /** As {@link #sleep}, but ends early if the server reports that the connection of the held request or response has ended. */
     void sleepWhileConnected(Duration time);
 
     /** {@return whether the server has reported that the connection of the held request or response has ended} */

@@ -80,8 +80,10 @@ public record FaultType(
         NEEDS_NO_REQUEST,
         /** The fault outlasts the waits of a test. So an exploration needs skipped time for it, and stops the clock of these waits. */
         LASTS_LONG,
-        /** No client can work during this long fault, so the test must not go on with its own work either. */
+        /** The test must not go on with its own work during this long fault, because no client can work, or because its next step could overtake this step. */
         HOLDS_TEST,
+        /** The calling thread stands still. Only the agent knows this thread, so only a worker can inject the fault at each write. */
+        STALLS_THREAD,
         /** Only a plan in real time has this fault, because there a longer fault can use up the wait of a test. */
         ONLY_IN_REAL_TIME,
 

@@ -28,6 +28,11 @@ public enum RequestRole {
         return this == RECEIVES || this == DELIVERS;
     }
 
+    /** {@return whether a client changes data, or sends a message} */
+    public boolean isWrite() {
+        return this == WRITES || this == SENDS;
+    }
+
     /** {@return false for a start, and for a state between calls} */
     public boolean isWork() {
         return this != STARTS && this != BETWEEN_CALLS;

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Gives the faults at moments their targets in one system. Threading: any thread but an event loop, unless a method says otherwise. */
 public interface SystemFaults {
@@ -20,6 +21,11 @@ public interface SystemFaults {
 
     /** {@return a name for what the servers keep for the sender of a request, such as its session} Threading: any thread. */
     default Optional<String> presence(EdgeRequest request) {
+        return Optional.empty();
+    }
+
+    /** {@return a wait until the present clients have learned of a client that is about to start; empty if they need no time for this} */
+    default Optional<Consumer<FaultContext>> waitForNewcomer() {
         return Optional.empty();
     }
 

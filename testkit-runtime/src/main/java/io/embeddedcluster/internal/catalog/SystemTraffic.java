@@ -78,6 +78,11 @@ public class SystemTraffic {
         return Duration.ZERO;
     }
 
+    /** {@return whether several threads write to one blocking socket, so that a request that waits at its server would hold up the other threads} */
+    public boolean sharesBlockingSockets() {
+        return false;
+    }
+
     /** {@return whether each client waits for its answer, so that the stack of the test shows the test's own calls} */
     public boolean hasBlockingCalls() {
         return false;

@@ -111,6 +111,7 @@ public final class ArmedFault implements Moments.Listener {
     public Fault arm() {
         Runnable removal = moments.listen(this);
         Runnable endOfLooks = ClientState.show(state -> aim.moment().startsWith(state.name()), this, moments);
+        Runnable endOfCalls = StalledThread.showCalls(aim, this, moments);
         return moments.members()
                 .get(0)
                 .active()
@@ -121,6 +122,7 @@ public final class ArmedFault implements Moments.Listener {
                     Wakeups.raise();
                     removal.run();
                     endOfLooks.run();
+                    endOfCalls.run();
                     if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
                         throw new IllegalStateException(aim + " has not ended within " + DurationText.of(ACTION_LIMIT));
                     }
@@ -187,6 +189,8 @@ public final class ArmedFault implements Moments.Listener {
                                 : ofRequests.computeIfAbsent(
                                         occurrence.member(), member -> FaultCatalog.ofRequests(moments, member)))
                 .filter(faultType -> faultType.name().equals(aim.fault()) && faultType.side() == occurrence.side())
+                .filter(faultType ->
+                        !faultType.has(FaultType.Trait.STALLS_THREAD) || StalledThread.countsAt(moments, occurrence))
                 .findFirst();
         if (found.isEmpty() || count.incrementAndGet() != aim.call()) {
             return Optional.empty();

@@ -24,6 +24,11 @@ public interface CallerSource {
         return Optional.empty();
     }
 
+    /** {@return the threads behind the calls; empty without the agent} */
+    default Optional<CallingThreads> threads() {
+        return Optional.empty();
+    }
+
     /** {@return whether a message of the test is known to be on its way} */
     default boolean hasOpenSendOfTest() {
         return false;

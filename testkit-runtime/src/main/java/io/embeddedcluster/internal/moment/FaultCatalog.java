@@ -54,7 +54,8 @@ public final class FaultCatalog {
                                 ofConnections(),
                                 Stream.of(
                                         LateRequest.overtaken(moments, member.traffic()),
-                                        CutOffClient.faultType(moments, member)),
+                                        CutOffClient.faultType(moments, member),
+                                        StalledThread.atServer(moments, member.traffic())),
                                 new WorldOutages(moments).ofRequests(member, REQUESTS),
                                 ofInstances(REQUESTS, 3, Optional.of(new Verdict.Drop())),
                                 moments.killableContext().stream()
@@ -77,10 +78,7 @@ public final class FaultCatalog {
                         Stream.of(
                                 FaultType.after("add-instance", 4, "another instance started", EFFECTS)
                                         .with(NEEDS_INSTANCE, NEEDS_NO_RECONNECT)
-                                        .does(context -> {
-                                            context.release();
-                                            context.instance().application().addInstance();
-                                        }),
+                                        .does(context -> Deployments.addInstance(context, moments)),
                                 FaultType.after(
                                                 "restart-instance",
                                                 4,
@@ -92,7 +90,8 @@ public final class FaultCatalog {
                                             context.instance().shutdown();
                                             context.instance().start();
                                         })),
-                        Deployments.all(),
+                        Deployments.all(moments),
+                        Stream.of(StalledThread.onCallingThread()),
                         members.stream()
                                 .flatMap(member -> member.systemFaults().faultTypes().stream())
                                 .filter(faultType -> faultType.apis().test(FaultType.EFFECT)),

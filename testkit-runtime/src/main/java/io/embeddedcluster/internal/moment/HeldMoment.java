@@ -128,31 +128,31 @@ final class HeldMoment implements FaultContext {
 
     @Override
     public void sleep(Duration time) {
-        if (SkippedTime.isOn() && time.compareTo(LongFaults.ABSENCE) >= 0) {
-            skip(time);
-        } else {
-            Polling.awaitAny(fault, time, endOfTest);
-        }
+        sleepUntil(endOfTest, time);
         noteEndOfTest();
     }
 
+    private void sleepUntil(CompletableFuture<?> end, Duration time) {
+        if (SkippedTime.isOn() && time.compareTo(LongFaults.ABSENCE) >= 0) {
+            skip(end, time);
+        } else {
+            Polling.awaitAny(fault, time, end);
+        }
+    }
+
     /** An application that tries again without a pause would make a long fault last its real time. */
-    private void skip(Duration time) {
+    private void skip(CompletableFuture<?> end, Duration time) {
         BooleanSupplier isTooSlow = SkippedTime.failsToJumpFor(REAL_TIME_OF_LONG_FAULT);
         if (Polling.askEvery(
-                        BETWEEN_LOOKS,
-                        fault,
-                        time,
-                        () -> endOfTest.isDone() || isTooSlow.getAsBoolean(),
-                        isOver -> isOver)
-                && !endOfTest.isDone()) {
+                        BETWEEN_LOOKS, fault, time, () -> end.isDone() || isTooSlow.getAsBoolean(), isOver -> isOver)
+                && !end.isDone()) {
             throw new IllegalStateException("the worker could not skip the time of this long fault");
         }
     }
 
     @Override
     public void sleepWhileConnected(Duration time) {
-        Polling.awaitAny(fault, time, endOfTest, disconnect);
+        sleepUntil(CompletableFuture.anyOf(endOfTest, disconnect), time);
         if (!disconnect.isDone()) {
             noteEndOfTest();
         }

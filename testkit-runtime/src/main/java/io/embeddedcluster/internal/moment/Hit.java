@@ -109,9 +109,11 @@ public record Hit(
         return fault.equals(LateRequest.NAME);
     }
 
-    /** {@return whether the fault kills, pauses or starts the application} */
+    /** {@return whether the fault kills, pauses, stalls or starts the application} */
     public boolean strikesApplication() {
-        return !Collections.disjoint(traits, Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT));
+        return !Collections.disjoint(
+                traits,
+                Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT, FaultType.Trait.STALLS_THREAD));
     }
 
     private boolean isWrite() {

@@ -1,12 +1,10 @@
 package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Lets other clients overtake one request, and does nothing else.
@@ -29,18 +27,18 @@ public final class LateRequest implements Moments.Listener {
 
     /** {@return the fault of a plan, which holds a write while other clients work} */
     static FaultType overtaken(Moments moments, SystemTraffic traffic) {
-        Set<RequestRole> writes = Set.of(RequestRole.WRITES, RequestRole.SENDS);
         return FaultType.before(
                         NAME,
                         4,
                         "the request to {node} was late, so that other clients overtook it",
-                        api -> writes.contains(traffic.role(api)))
+                        api -> traffic.role(api).isWrite())
                 .with(FaultType.Trait.LEAVES_NO_TRACE, FaultType.Trait.NEEDS_NO_RECONNECT, FaultType.Trait.SPARES_INPUT)
                 .does(context -> {
                     LateRequest others = new LateRequest(context.request().peer());
                     Runnable removal = moments.listen(others);
                     try {
-                        context.sleepWhileConnected(OVERTAKING);
+                        // A link also passes on the request of a client that has given up, so the request stays late.
+                        context.sleep(OVERTAKING);
                         context.reportTarget(others.isOvertaken);
                     } finally {
                         removal.run();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * One request, response, message or effect, on one side of its moment.
  *
  * @param member the cluster or link of the node; for an effect, the first cluster
- * @param node empty for an effect
+ * @param node empty for an effect, and for a call that no server has seen yet
  * @param request for an effect, its subject is the list
  */
 public record Occurrence(
@@ -35,7 +35,7 @@ public record Occurrence(
 
     private static final int MOST_SUBJECTS = 8;
     private static final Set<String> KINDS_OF_DATA = Set.of("key", "znode", "lock");
-    private static final String ANY_CLIENT = " by any client";
+    static final String ANY_CLIENT = " by any client";
 
     /** Makes an occurrence whose caller is not known. */
     public Occurrence(
@@ -62,7 +62,7 @@ public record Occurrence(
         return request.api().equals(FaultType.EFFECT);
     }
 
-    /** {@return false for an effect, and for the start of an application} */
+    /** {@return false for an effect, for the start of an application, and for a call that no server has seen yet} */
     public boolean hasNode() {
         return !node.isEmpty();
     }

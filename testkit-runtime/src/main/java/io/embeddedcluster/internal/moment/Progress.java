@@ -63,7 +63,7 @@ public final class Progress implements Moments.Listener, AutoCloseable {
 
     private void add(RequestRole role) {
         count++;
-        writeCount += role == RequestRole.WRITES || role == RequestRole.SENDS ? 1 : 0;
+        writeCount += role.isWrite() ? 1 : 0;
         times.add(System.nanoTime());
         if (times.size() > MOST_TIMES) {
             times.pollFirst();

@@ -66,8 +66,8 @@ public abstract class Passage {
     protected void stop(boolean isForEver) {}
 
     /**
-     * Runs the task when the connection ends during a hold, or at once if it has ended. A fault can then release a response early. So a server may
-     * override this method only if it serves no more requests of a connection that has ended.
+     * Runs the task when the connection ends during a hold, or at once if it has ended. A fault can then release a response early, or
+     * learn that a client has given its request up.
      */
     protected void onDisconnect(Runnable task) {}
 

@@ -39,7 +39,8 @@ public final class TestStack {
         return frames;
     }
 
-    static boolean isOfTest(List<StackTraceElement> stack) {
+    /** {@return whether a stack belongs to the test, or to one of its conditions} */
+    public static boolean isOfTest(List<StackTraceElement> stack) {
         return stack.stream()
                 .anyMatch(frame -> isIn(OF_JUNIT, frame) || frame.getClassName().contains(AWAITILITY));
     }

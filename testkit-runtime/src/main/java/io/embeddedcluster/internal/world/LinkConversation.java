@@ -147,14 +147,11 @@ final class LinkConversation {
                 isHeld = !isForEver;
             }
 
-            /** A held request still reaches the service after its client has left. */
             @Override
             protected void onDisconnect(Runnable task) {
-                if (!isOfClient) {
-                    whenClientLeaves = task;
-                    if (!Objects.requireNonNull(client).isOpen()) {
-                        task.run();
-                    }
+                whenClientLeaves = task;
+                if (!Objects.requireNonNull(client).isOpen()) {
+                    task.run();
                 }
             }
 

@@ -65,7 +65,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                         .does(this::expel)
                         .scheduledAs(ApplicationFault.EXPEL_MEMBER, "a group with a member", this::expelOne),
                 FaultType.after("expel-members", 3, "the coordinator expelled the members of the group", WORK)
-                        .does(this::expel),
+                        .does(context -> announce(context, () -> expel(context))),
                 FaultType.after("add-member", 3, "another member joined the group for a while", WORK)
                         .does(this::visit)
                         .scheduledAs(
@@ -111,13 +111,28 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     }
 
     private void visit(FaultContext context) {
-        List<Fault> guests = groups(context).stream()
-                .flatMap(id -> group(id).tryToAddMember().stream())
-                .toList();
+        List<Fault> guests = new ArrayList<>();
+        announce(
+                context,
+                () -> groups(context).forEach(id -> group(id).tryToAddMember().ifPresent(guests::add)));
         context.reportTarget(!guests.isEmpty());
-        context.release();
         context.awaitOthers();
         guests.forEach(Fault::close);
+    }
+
+    /** Changes the groups of a fetch or an effect, and lets the moment go on when their members learn of the change. */
+    private void announce(FaultContext context, Runnable change) {
+        Heartbeats heartbeats = new Heartbeats(engine);
+        List<GroupState.Member> members = Heartbeats.membersOf(groups(context).stream()
+                .flatMap(id -> engine.groups().group(id).stream())
+                .toList());
+        if (context.request().api().equals(FaultType.EFFECT)) {
+            change.run();
+            heartbeats.awaitNews(context, members);
+            context.release();
+        } else {
+            heartbeats.changeAtFetch(context, members, change);
+        }
     }
 
     /** A member must have got its partitions again, or a series of faults would keep it from all work. */

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -146,6 +148,13 @@ final class KafkaAdapter extends SystemAdapter {
                     .filter(member -> !clientIds.contains(member.clientId()))
                     .forEach(member -> engine.coordinatorFaults().expel(group.groupId(), member.memberId()::equals)));
         }
+    }
+
+    @Override
+    public Optional<Consumer<FaultContext>> waitForNewcomer() {
+        return Optional.of(Heartbeats.membersOf(groups()))
+                .filter(members -> !members.isEmpty())
+                .map(new Heartbeats(engine)::waitForNewcomer);
     }
 
     private List<GroupState> groups() {

@@ -20,6 +20,9 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
 
     private static final Duration EXPIRY_LIMIT = Duration.ofSeconds(5);
 
+    /** A client learns of an expiry when it connects again, which it does within two seconds. */
+    private static final Duration RETURN_LIMIT = Duration.ofSeconds(3);
+
     List<FaultType> all() {
         String expired = "the session expired";
         List<FaultType> all = new ArrayList<>(List.of(
@@ -45,12 +48,14 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                             "the sessions with ephemeral znodes expired",
                             FaultType.anyOf(FaultType.EFFECT))
                     .does(context -> {
-                        List<Long> owners = ensemble.sessions().stream()
+                        List<SessionState> sessions = ensemble.sessions();
+                        List<Long> owners = sessions.stream()
                                 .filter(session -> !session.ephemerals().isEmpty())
                                 .map(session -> session.id())
                                 .toList();
                         context.reportTarget(!owners.isEmpty());
                         owners.forEach(session -> expire(ensemble, session));
+                        context.await(RETURN_LIMIT, () -> ensemble.sessions().size() >= sessions.size());
                         context.awaitTakeover();
                     }));
         }

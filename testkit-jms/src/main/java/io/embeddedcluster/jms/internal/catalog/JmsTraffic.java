@@ -77,6 +77,11 @@ final class JmsTraffic extends SystemTraffic {
     }
 
     @Override
+    public boolean sharesBlockingSockets() {
+        return true;
+    }
+
+    @Override
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
     }

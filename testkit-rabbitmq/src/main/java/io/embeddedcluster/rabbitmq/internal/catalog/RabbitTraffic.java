@@ -73,6 +73,11 @@ public final class RabbitTraffic extends SystemTraffic {
     }
 
     @Override
+    public boolean sharesBlockingSockets() {
+        return true;
+    }
+
+    @Override
     public Duration reconnectPause() {
         return RECONNECT_PAUSE;
     }

@@ -14,7 +14,8 @@ import java.util.Set;
 public final class RedisTraffic extends SystemTraffic {
     private static final ClientCalls CLIENT_CALLS = new ClientCalls(
             List.of(
-                    Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType"),
+                    Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType")
+                            .withSubject("getArgs", "getFirstEncodedKey"),
                     Call.of("org.redisson.command.CommandAsyncService.async", "", "getName")),
             Set.of(),
             Set.of(

@@ -30,7 +30,8 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
                 && !first.wasHeld()
                 && begun.way().canCauseFailure();
-        boolean needsRealTime = (find.failsTest() || isQuickCheck) && !find.isTooLong() && !find.isInSetUp();
+        boolean needsRealTime =
+                (find.failsTest() || isQuickCheck) && !find.isTooLong() && !find.isInSetUp() && !stallsThread();
         Runner runner =
                 needsRealTime ? search.way().runnerInRealTime() : begun.way().runner();
         if (first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.HITS_CONTEXT))) {
@@ -50,6 +51,11 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
             }
         }
         return Optional.empty();
+    }
+
+    /** Only the agent of a worker stops a thread. */
+    private boolean stallsThread() {
+        return first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.STALLS_THREAD));
     }
 
     private ConfirmedFind describe() {

@@ -36,6 +36,11 @@ enum Cure {
                 && failed.times().hits().allMatch(hit -> hit.fault().equals("no-answer"))) {
             return Optional.of(TIME_OUT);
         }
+        boolean hasStalled = failed.times().hits().anyMatch(hit -> hit.has(FaultType.Trait.STALLS_THREAD));
+        boolean isRedelivered = kind == FindKind.DOUBLED && steps.stream().anyMatch(Step::isReceipt);
+        if (hasStalled && !isRedelivered && kind != FindKind.STUCK && kind != FindKind.CRASHED) {
+            return Optional.of(FENCE);
+        }
         return switch (kind) {
             case LOST -> ofLoss(failed);
             case HALF_DONE -> Optional.of(ONE_TRANSACTION);

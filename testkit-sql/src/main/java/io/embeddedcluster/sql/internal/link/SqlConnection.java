@@ -314,14 +314,11 @@ final class SqlConnection implements Protocol.Server {
                 advanceAfter(passing);
             }
 
-            /** Only a held answer may go on early. */
             @Override
             protected void onDisconnect(Runnable task) {
-                if (!forClient.isEmpty()) {
-                    whenClientLeaves = task;
-                    if (hasClientLeft) {
-                        task.run();
-                    }
+                whenClientLeaves = task;
+                if (hasClientLeft) {
+                    task.run();
                 }
             }
 

@@ -137,6 +137,8 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             places.forEach((place, call) -> options.apply(call.occurrence()).stream()
                     .filter(option -> option.side() == place.side()
                             && !option.traits().contains(FaultType.Trait.ONLY_IN_REAL_TIME)
+                            // Only the runs without faults show which threads can stand still.
+                            && !option.traits().contains(FaultType.Trait.STALLS_THREAD)
                             && (call.occurrence().isWork() || !option.lastsLong()))
                     .sorted(Comparator.comparingInt(MomentCounts.Option::rank))
                     .forEach(option -> faults.add(new SecondFault(

@@ -70,6 +70,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final RequestCallers callers;
     private final List<Late> late = new ArrayList<>();
     private final WrongAddresses wrongAddresses;
+    private final StallableSteps stalls;
     private final Map<String, Tally> bySubject = new LinkedHashMap<>();
     private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
     private final Map<String, Tally> wide = new LinkedHashMap<>();
@@ -89,6 +90,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         this.moments = moments;
 
         this.wrongAddresses = new WrongAddresses(moments);
+        this.stalls = new StallableSteps(callers.threads());
     }
 
     /** Begins to count. */
@@ -106,6 +108,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
             return Optional.empty();
         }
         wrongAddresses.add(occurrence);
+        stalls.add(occurrence);
 
         if (hasTestEnded) {
             late.add(new Late(occurrence, System.nanoTime()));
@@ -241,7 +244,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                     count(
                             tally.moment(
                                     name,
-                                    options.apply(tally.first),
+                                    options.apply(tally.first).stream()
+                                            .filter(fault -> stalls.allow(fault, tally.first))
+                                            .toList(),
                                     own,
                                     Collections.max(tally.counts.values()) > 2
                                             ? successors.unusualCalls(name)

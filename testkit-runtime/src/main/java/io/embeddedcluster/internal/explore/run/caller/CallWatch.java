@@ -7,11 +7,14 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.explore.run.hook.ClientHooks;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
+import io.embeddedcluster.internal.moment.CallingThreads;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +42,7 @@ public final class CallWatch implements AutoCloseable {
     private final Optional<LoadedAgent> agent;
     private final CallNotes notes = new CallNotes();
     private final CallLines lines = new CallLines();
+    private final WritingThreads threads = new WritingThreads();
     private final Set<Thread> receivers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final Map<ClientCalls, Runnable> removals = new ConcurrentHashMap<>();
     private final Runnable removalOfSockets;
@@ -50,12 +54,15 @@ public final class CallWatch implements AutoCloseable {
     public CallWatch(TestCode code, Optional<LoadedAgent> agent) {
         this.agent = agent;
         this.code = code;
-        removalOfSockets = watchCalls(
-                Set.of(ClientHooks.SOCKET_WRITE),
-                (method, objects) -> LOCAL_PORT
-                        .matcher(objects.get(0).toString())
-                        .results()
-                        .forEach(port -> noteWrite(port.group(1), stack())));
+        removalOfSockets = watchCalls(Set.of(ClientHooks.SOCKET_WRITE, ClientHooks.SOCKET_READ), this::noteSocket);
+    }
+
+    private void noteSocket(String method, List<Object> objects) {
+        if (method.equals(ClientHooks.SOCKET_READ)) {
+            threads.reads();
+        } else {
+            LOCAL_PORT.matcher(objects.get(0).toString()).results().forEach(port -> noteWrite(port.group(1), stack()));
+        }
     }
 
     private Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener) {
@@ -67,20 +74,27 @@ public final class CallWatch implements AutoCloseable {
     }
 
     private void noteWrite(String port, List<StackTraceElement> stack) {
+        Optional<String> line = code.lineOfApplication(stack);
         notes.write(port, callerOf(stack));
-        lines.write(port, code.lineOfApplication(stack));
+        lines.write(port, line);
+        threads.writes(port, stack, line.isPresent());
     }
 
-    /** {@return as {@link CallLines#of}} The application reports an effect on its own thread. */
+    /** {@return as {@link CallLines#of}} An effect or a call has no connection, and comes on the thread of the application. */
     Optional<CallLine> lineOf(EdgeRequest request) {
-        Optional<String> ofEffect =
-                request.api().equals(FaultType.EFFECT) ? code.lineOfApplication(stack()) : Optional.empty();
-        return ofEffect.map(CallLines::hasMade).or(() -> lines.of(request));
+        boolean isOnThisThread = request.peer().isEmpty() && !request.api().equals(FaultType.START);
+        Optional<String> ofThread = isOnThisThread ? code.lineOfApplication(stack()) : Optional.empty();
+        return ofThread.map(CallLines::hasMade).or(() -> lines.of(request));
     }
 
     /** {@return as {@link CallLines#first}} */
     Optional<CallLine> firstLine() {
         return lines.first();
+    }
+
+    /** {@return the threads behind the calls} */
+    CallingThreads threads() {
+        return threads;
     }
 
     /** {@return the notes so far} */
@@ -138,7 +152,18 @@ public final class CallWatch implements AutoCloseable {
                 == 1) {
             notes.open(names, call.kind(), isPoll ? code.callerOf(stack, false) : callerOf(stack));
             lines.open(names, code.lineOfApplication(stack));
+            threads.calls(Stream.concat(names.stream(), subject(call, objects)).collect(Collectors.toSet()), stack);
         }
+    }
+
+    private Stream<String> subject(Call call, List<Object> objects) {
+        Stream<Object> found = call.pathToSubject().isEmpty() ? Stream.empty() : objects.stream();
+        for (String getter : call.pathToSubject()) {
+            found = found.flatMap(object -> read(getter, object));
+        }
+        return found.map(name -> name instanceof ByteBuffer bytes
+                ? StandardCharsets.UTF_8.decode(bytes.duplicate()).toString()
+                : name.toString());
     }
 
     private static List<StackTraceElement> stack() {

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.CallerSource;
+import io.embeddedcluster.internal.moment.CallingThreads;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.source.CallLine;
@@ -88,6 +89,11 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     @Override
     public Optional<CallLine> lineOf(EdgeRequest request) {
         return watch.flatMap(known -> known.lineOf(request));
+    }
+
+    @Override
+    public Optional<CallingThreads> threads() {
+        return watch.filter(CallWatch::hasAgent).map(CallWatch::threads);
     }
 
     @Override

@@ -16,6 +16,9 @@ public final class ClientHooks {
     /** A blocking socket shows the callers of all other clients. */
     public static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
 
+    /** A read with a timeout calls this method after each of its waits. */
+    public static final String SOCKET_READ = "sun.nio.ch.NioSocketImpl.tryRead";
+
     /** Each run needs this hook, with or without the agent. */
     public static final Hook STREAMS_DEFAULT = new Hook(
             StreamsDefault.TYPE,
@@ -28,13 +31,14 @@ public final class ClientHooks {
     private static final String RECEIPT =
             "may take the sends of a consumer for input of the test, which gets no faults";
     private static final String POLL = "cannot prolong this wait of the test";
+    private static final String STALL = "cannot keep a stalled thread from its read timeout";
 
     private ClientHooks() {}
 
     /** {@return the hooks} */
     public static List<Hook> of(ClientCalls clients) {
         return Stream.of(
-                        Stream.of(Hook.in(SOCKET_WRITE, CALLER)),
+                        Stream.of(Hook.in(SOCKET_WRITE, CALLER), Hook.in(SOCKET_READ, STALL)),
                         clients.calls().stream().map(call -> Hook.in(call.method(), CALLER)),
                         clients.calls().stream().flatMap(call -> getters(call, clients)),
                         clients.receipts().stream().map(method -> Hook.in(method, RECEIPT)),

@@ -1,0 +1,45 @@
+package io.embeddedcluster.internal.explore.plan.count;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.moment.CallingThreads;
+import io.embeddedcluster.internal.moment.Occurrence;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Knows the writes at which a stalled thread is worth its long time. Threading: under the lock of its {@link MomentCounter}. */
+final class StallableSteps {
+
+    private static final int MOST_STEPS = 2_000;
+
+    /** A stall before the last statement of a transaction shows as much. Before its commit, the thread would hold locks that stop all other threads. */
+    private static final String COMMIT = "COMMIT";
+
+    private final Optional<CallingThreads> threads;
+    private final Set<String> steps = new HashSet<>();
+
+    StallableSteps(Optional<CallingThreads> threads) {
+        this.threads = threads;
+    }
+
+    /** Looks for the thread of an occurrence. Later, its connection can be closed. */
+    void add(Occurrence occurrence) {
+        if (occurrence.side() == FaultType.Side.BEFORE
+                && occurrence.role().isWrite()
+                && !occurrence.request().api().equals(COMMIT)
+                && steps.size() < MOST_STEPS
+                && (occurrence.isEffect() || !steps.containsAll(occurrence.stepNames()))
+                && threads.filter(known -> known.placeOf(occurrence) != CallingThreads.Place.NOWHERE)
+                        .isPresent()) {
+            steps.addAll(occurrence.stepNames());
+        }
+    }
+
+    /** {@return false for a stall without a thread, or without a second thread that could overtake it} */
+    boolean allow(MomentCounts.Option fault, Occurrence occurrence) {
+        return !fault.traits().contains(FaultType.Trait.STALLS_THREAD)
+                || (threads.filter(CallingThreads::areSeveral).isPresent()
+                        && !Collections.disjoint(steps, occurrence.stepNames()));
+    }
+}

@@ -1,0 +1,99 @@
+package io.embeddedcluster.internal.moment;
+
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.HOLDS_TEST;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.LASTS_LONG;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.STALLS_THREAD;
+
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
+import io.embeddedcluster.internal.catalog.SystemTraffic;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/**
+ * Lets one thread stand still just before a write, while the rest of the application goes on. The thread waits at its {@link CallingThreads.Place}.
+ * A plain test knows no threads, so it can stall only an effect, or a request whose client waits without a timeout.
+ */
+final class StalledThread {
+
+    private static final String NAME = "stall-thread";
+
+    /** Longer than the usual leases. All other threads work meanwhile, so each further minute would cost the time of several other cases. */
+    private static final Duration LENGTH = LongFaults.ABSENCE;
+
+    /** The thread reads again so long after its write has gone on. Its read timeout is over by then, so the answer must be there. */
+    private static final Duration ANSWER = Duration.ofSeconds(1);
+
+    private StalledThread() {}
+
+    /** {@return the fault at an effect or at the call of a client, which the calling thread itself announces} */
+    static FaultType onCallingThread() {
+        return faultType(Predicate.not(FaultType.START::equals)).does(context -> context.sleep(LENGTH));
+    }
+
+    /** {@return the fault at a write that waits at its server} */
+    static FaultType atServer(Moments moments, SystemTraffic traffic) {
+        return faultType(api -> traffic.role(api).isWrite())
+                .does(context -> moments.callers()
+                        .threads()
+                        .ifPresentOrElse(threads -> holdReader(context, threads), () -> holdRequest(context, traffic)));
+    }
+
+    private static FaultType faultType(Predicate<String> apis) {
+        String story =
+                "the calling thread stood still for " + LongFaults.words(LENGTH) + ", while all other threads went on";
+        return FaultType.before(NAME, 5, story, apis)
+                .with(STALLS_THREAD, LASTS_LONG, HOLDS_TEST, NEEDS_NO_RECONNECT, SPARES_INPUT);
+    }
+
+    /** Another thread of the client can close the connection at a timeout. The run then shows no stall. */
+    private static void holdReader(FaultContext context, CallingThreads threads) {
+        Runnable goOn = threads.stopReader(context.request());
+        try {
+            context.sleepWhileConnected(LENGTH);
+            context.reportTarget(!context.isDisconnected());
+            context.release();
+            context.sleep(ANSWER);
+        } finally {
+            goOn.run();
+        }
+    }
+
+    private static void holdRequest(FaultContext context, SystemTraffic traffic) {
+        if (!traffic.hasBlockingCalls()) {
+            throw refusal("a plain test cannot stop the thread that calls this client");
+        }
+        context.sleepWhileConnected(LENGTH);
+        if (context.isDisconnected()) {
+            throw refusal("the connection has ended, because a plain test cannot stop its timeouts");
+        }
+    }
+
+    private static IllegalStateException refusal(String reason) {
+        return new IllegalStateException(reason
+                + " (expected: @ExploreTest or -Dembeddedcluster.explore=true, which tries an earlier find first;"
+                + " or this fault at an effect that the application adds just before the write)");
+    }
+
+    /** {@return whether an occurrence counts for the fault} A write that has counted at its call must not count again at its server. */
+    static boolean countsAt(Moments moments, Occurrence write) {
+        return moments.callers()
+                .threads()
+                .map(threads -> threads.placeOf(write) == CallingThreads.Place.OCCURRENCE)
+                .orElse(true);
+    }
+
+    /** Shows a listener the calls of clients that lead to the moment of a stall, and returns a function that ends this. */
+    static Runnable showCalls(ArmedFault.Aim aim, Moments.Listener listener, Moments moments) {
+        AimedCalls calls = new AimedCalls(moments, aim.moment());
+        return moments.callers()
+                .threads()
+                .filter(any -> aim.fault().equals(NAME))
+                .map(threads ->
+                        threads.showCalls(names -> calls.occurrence(names).ifPresent(listener::at)))
+                .orElse(() -> {});
+    }
+}
