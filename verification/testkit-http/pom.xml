@@ -15,6 +15,8 @@
 
   <properties>
     <okhttp.version>4.12.0</okhttp.version>
+    <!-- The manifest of a jar that MockServer brings names files that do not exist. -->
+    <compiler.lint>-Xlint:all,-processing,-classfile,-path</compiler.lint>
   </properties>
 
   <!-- MockServer brings older parts of Jackson than the parent's databind needs. -->

@@ -1,9 +1,9 @@
 package io.embeddedcluster.corpus;
 
-import io.embeddedcluster.internal.explore.judge.FindKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +37,9 @@ class CorpusReplayTest {
         // Some cures leave the fault nothing to act on, such as a server that evicts no keys.
         assertThat(Corpus.lastCases(entry))
                 .as("the twin of %s; %s", Corpus.name(entry), twin.reasons())
-                .anyMatch(row -> row.result() == Judgment.PASSED || row.result() == Judgment.NO_TARGET || (mayFail && row.result() == Judgment.NO_WITNESS))
+                .anyMatch(row -> row.result() == Judgment.PASSED
+                        || row.result() == Judgment.NO_TARGET
+                        || (mayFail && row.result() == Judgment.NO_WITNESS))
                 .noneMatch(row -> row.result().showsBug());
         assertThat(twin.reasons())
                 .as(Corpus.name(entry))

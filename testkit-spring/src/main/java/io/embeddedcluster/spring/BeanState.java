@@ -77,6 +77,7 @@ final class BeanState {
     private final TestCode code;
     private final Map<String, List<Object>> values = new HashMap<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Object> skipped = Collections.newSetFromMap(new IdentityHashMap<>());
     private int count;
 
     private BeanState(TestCode code) {
@@ -88,12 +89,33 @@ final class BeanState {
         BeanState state = new BeanState(code);
         state.note("the context", context.getStartupDate());
         Stream.iterate(context, Objects::nonNull, ApplicationContext::getParent)
-                .forEach(each -> state.readBeans(((ConfigurableApplicationContext) each).getBeanFactory()));
+                .map(each -> ((ConfigurableApplicationContext) each).getBeanFactory())
+                .forEach(beans -> state.readBeans(beans, List.of(beans.getBeanDefinitionNames())));
         return Map.copyOf(state.values);
     }
 
-    private void readBeans(ConfigurableListableBeanFactory beans) {
-        for (String name : beans.getBeanDefinitionNames()) {
+    /** {@return the memory of some beans, without the beans of another factory that they use} */
+    static Map<String, Object> of(
+            ConfigurableListableBeanFactory beans,
+            List<String> names,
+            ConfigurableListableBeanFactory other,
+            TestCode code) {
+        BeanState state = new BeanState(code);
+        Stream.of(other.getSingletonNames()).map(other::getSingleton).forEach(state.skipped::add);
+        state.readBeans(beans, names);
+        return Map.copyOf(state.values);
+    }
+
+    /** {@return whether a bean is a mock, and no spy} */
+    static boolean isMockWithoutOriginal(@Nullable Object bean) {
+        return bean != null
+                && detailsOfMock(bean)
+                        .filter(details -> Boolean.FALSE.equals(ask(details, "isSpy")))
+                        .isPresent();
+    }
+
+    private void readBeans(ConfigurableListableBeanFactory beans, List<String> names) {
+        for (String name : names) {
             String place = "the bean " + name;
             try {
                 Optional.ofNullable(beans.getSingleton(name))
@@ -106,7 +128,7 @@ final class BeanState {
     }
 
     private void read(String place, @Nullable Object value, int depth) {
-        if (value == null) {
+        if (value == null || skipped.contains(value)) {
             return;
         }
         if (++count > MOST_VALUES || depth > MOST_DEPTH || isOneOf(OPAQUE, value)) {
@@ -153,10 +175,13 @@ final class BeanState {
     }
 
     private static Optional<Collection<?>> callsOfMock(Object value) {
+        return detailsOfMock(value).map(details -> (Collection<?>) ask(details, "getInvocations"));
+    }
+
+    private static Optional<Object> detailsOfMock(Object value) {
         return DETAILS_OF_MOCK
                 .map(method -> ReflectionUtils.invokeMethod(method, null, value))
-                .filter(details -> Boolean.TRUE.equals(ask(details, "isMock")))
-                .map(details -> (Collection<?>) ask(details, "getInvocations"));
+                .filter(details -> Boolean.TRUE.equals(ask(details, "isMock")));
     }
 
     private static @Nullable Object ask(Object details, String getter) {

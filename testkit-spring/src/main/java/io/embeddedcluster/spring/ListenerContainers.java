@@ -38,8 +38,7 @@ record ListenerContainers(ApplicationContext context, TestSources ofTests) {
     List<Lifecycle> all() {
         Stream<?> ofRegistries = REGISTRIES.stream()
                 .flatMap(type -> ClusterBeans.ofType(context, type))
-                .map(registry -> ReflectionTestUtils.<Collection<?>>invokeMethod(registry, "getListenerContainers"))
-                .flatMap(containers -> Objects.requireNonNull(containers).stream());
+                .flatMap(registry -> ofRegistry(registry).orElseThrow().stream());
         return Stream.concat(ofRegistries, CONTAINERS.stream().flatMap(type -> ClusterBeans.ofType(context, type)))
                 .map(Lifecycle.class::cast)
                 .distinct()
@@ -48,15 +47,36 @@ record ListenerContainers(ApplicationContext context, TestSources ofTests) {
 
     /** {@return the containers without the listeners with which the tests collect the output of the application} */
     List<Lifecycle> ofApplication() {
-        return all().stream()
-                .filter(container -> listenerTypes(container).noneMatch(ofTests::have))
-                .toList();
+        return all().stream().filter(container -> !isOfTest(container)).toList();
+    }
+
+    boolean isOfTest(Lifecycle container) {
+        return listenerTypes(container).anyMatch(ofTests::have);
+    }
+
+    /** {@return the containers of a registry; empty for any other bean} */
+    static Optional<List<Lifecycle>> ofRegistry(Object bean) {
+        return REGISTRIES.stream()
+                .flatMap(type -> instancesOf(type, List.of(bean)))
+                .findFirst()
+                .map(registry ->
+                        ReflectionTestUtils.<Collection<Lifecycle>>invokeMethod(registry, "getListenerContainers"))
+                .map(List::copyOf);
+    }
+
+    /** {@return the consumer group of a container for Kafka} */
+    static Stream<String> groupOf(Lifecycle container) {
+        return propertiesOf(container, "groupId");
     }
 
     /** {@return the topics or queues of a container, as far as it has their names} */
     static Stream<String> sourcesOf(Lifecycle container) {
+        return propertiesOf(container, "containerProperties.topics", "queueNames", "destinationName");
+    }
+
+    private static Stream<String> propertiesOf(Lifecycle container, String... paths) {
         BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(container);
-        return Stream.of("containerProperties.topics", "queueNames", "destinationName")
+        return Stream.of(paths)
                 .filter(properties::isReadableProperty)
                 .map(properties::getPropertyValue)
                 .flatMap(names -> names instanceof String[] several

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
@@ -58,6 +59,37 @@ final class SpringApplication extends HostedApplication {
             ListenerKill.resetProducers(test.getApplicationContext());
         }
         return () -> running.forEach(Lifecycle::start);
+    }
+
+    private ApplicationBeans beans() {
+        return new ApplicationBeans((ConfigurableApplicationContext) test.getApplicationContext(), test.getTestClass());
+    }
+
+    @Override
+    public boolean canRestart() {
+        return OrderlyStop.suits(beans());
+    }
+
+    @Override
+    public boolean hasOwnLifecycle() {
+        return OrderlyStop.hasOwnParts(beans());
+    }
+
+    @Override
+    public Runnable stop(Runnable lastWork) {
+        OrderlyStop order = new OrderlyStop(beans(), lastWork);
+        order.stop();
+        return order::startAgain;
+    }
+
+    @Override
+    public boolean canRunTwice() {
+        return new Replica(beans()).suits();
+    }
+
+    @Override
+    public Runnable startReplica() {
+        return new Replica(beans()).start(test);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.embeddedcluster.corpus.sql;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.embeddedcluster.corpus.Entry;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
@@ -9,15 +8,12 @@ import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.SqlLink;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.sql.DataSource;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -43,19 +39,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 class SpringAcknowledgesBeforeTheCommit extends Entry {
 
     @EnableAutoConfiguration
-    @Import({SpringBeans.class, Shipper.class})
-    static class Shop {
-
-        @Bean
-        DataSource dataSource() {
-            HikariDataSource pool = new HikariDataSource();
-            pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID());
-            pool.setUsername("sa");
-            pool.setPassword("");
-            pool.setMaximumPoolSize(2);
-            return pool;
-        }
-    }
+    @Import({SpringBeans.class, SpringDatabase.class, Shipper.class})
+    static class Shop {}
 
     static class Shipper {
         private final JdbcTemplate jdbc;

@@ -47,6 +47,30 @@ public abstract class HostedApplication {
      */
     public abstract Runnable kill(boolean dropsUnsentRecords);
 
+    /** {@return whether {@link #stop} has parts to stop, and stops them as a shutdown in production does} */
+    public abstract boolean canRestart();
+
+    /** {@return whether the application has written parts that the framework starts and stops} */
+    public abstract boolean hasOwnLifecycle();
+
+    /**
+     * Stops the parts of the application in their order. The parts that the test needs go on.
+     *
+     * @param lastWork runs at most once, at the last point at which the application still takes work
+     * @return a function that starts the parts again, and throws an {@link IllegalStateException} if the run cannot show a bug
+     */
+    public abstract Runnable stop(Runnable lastWork);
+
+    /** {@return whether a second replica can start, and would find work} */
+    public abstract boolean canRunTwice();
+
+    /**
+     * Starts the application once more, with the same servers.
+     *
+     * @return a function that closes the replica, and throws an {@link IllegalStateException} if the test cannot judge its work
+     */
+    public abstract Runnable startReplica();
+
     /** {@return the names of the classes of the application's own objects} They can come from the test sources. */
     public abstract Set<String> classNames();
 

@@ -95,6 +95,7 @@ public final class ArmedFault implements Moments.Listener {
     public ArmedFault(Moments moments, Aim aim) {
         this.moments = moments;
         this.aim = aim;
+        moments.lookForDeployments();
         this.ofEffects = FaultCatalog.ofEffects(moments);
         moments.members().forEach(member -> ofRequests.put(member, FaultCatalog.ofRequests(moments, member)));
     }

@@ -61,6 +61,7 @@ public final class FaultCatalog {
                                 moments.killableContext().stream()
                                         .flatMap(application ->
                                                 new ContextFaults(moments, application).all(member, REQUESTS)),
+                                moments.deployments().stream().flatMap(context -> context.all(member.traffic())),
                                 member.target().commonFaultTypes())
                         .flatMap(some -> some)
                 : ofInstances(REQUESTS, 3, Optional.of(new Verdict.Reset()));
@@ -177,6 +178,7 @@ public final class FaultCatalog {
 
     /** {@return a function that lists the faults at an occurrence} The clusters must run. */
     public static Function<Occurrence, List<FaultType>> ofOccurrences(Moments moments) {
+        moments.lookForDeployments();
         List<FaultType> ofEffects = ofEffects(moments);
         Map<ClusterParts, List<FaultType>> ofRequests = moments.members().stream()
                 .collect(Collectors.toMap(member -> member, member -> ofRequests(moments, member)));

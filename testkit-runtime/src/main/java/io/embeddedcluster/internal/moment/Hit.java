@@ -106,7 +106,7 @@ public record Hit(
 
     /** {@return whether the fault only lets other clients overtake a request} */
     public boolean isOnlyOvertaken() {
-        return fault.equals(LateRequest.NAME);
+        return fault.equals(LateRequest.NAME) || fault.equals(ContextDeployments.SECOND_REPLICA);
     }
 
     /** {@return whether the fault kills, pauses, stalls or starts the application} */

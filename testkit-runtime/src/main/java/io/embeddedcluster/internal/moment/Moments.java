@@ -78,6 +78,7 @@ public final class Moments implements AutoCloseable {
     private Optional<Runnable> effectWatch = Optional.empty();
     private volatile Optional<HostedApplication> killableContext = Optional.empty();
     private volatile boolean hasLookedForContext;
+    private volatile Optional<ContextDeployments> deployments = Optional.empty();
     private volatile CallerSource callers = CallerSource.NONE;
 
     /** @param members of the world; the first member keeps the effects */
@@ -103,6 +104,17 @@ public final class Moments implements AutoCloseable {
             hasLookedForContext = true;
         }
         return killableContext;
+    }
+
+    /** Takes the application of the test that this thread executes for {@link #deployments}. A world can outlive its test. */
+    void lookForDeployments() {
+        deployments = HostedApplication.ofThisThread()
+                .filter(HostedApplication::isRunning)
+                .map(application -> new ContextDeployments(this, application));
+    }
+
+    Optional<ContextDeployments> deployments() {
+        return deployments;
     }
 
     /** Lets a source say from now on whose call each request is. */

@@ -9,7 +9,7 @@ const FAMILIES = [
   { title: 'A server dies or is replaced', pattern: /^(restart-server|lose-|fail-over|cut-off-)/ },
   { title: 'No server is reachable', pattern: /outage/ },
   { title: 'A client loses its partitions, session or keys', pattern: /^(expel-|add-member|rebalance|expire-|evict-|time-out-|end-locks|cancel-)/ },
-  { title: 'The application dies, pauses or scales', pattern: /-(instance|context)/ },
+  { title: 'The application dies, pauses or scales', pattern: /-(instance|context|replica$)/ },
   { title: 'Other faults', pattern: /^/ },
 ];
 

@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.moment.ContextDeployments;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +69,14 @@ public final class Suspect {
                 .ifPresent(test -> search.incidents()
                         .remark("The case " + planned.name() + " fails like a find of " + test + "."));
         return search.bugs().resultOf(report).map(this::end);
+    }
+
+    /** Production never starts a stopped bean again. So a restart shows a bug only if the test passes after a restart without work. */
+    public Optional<JudgedCase> ifSecondStartIsToBlame() {
+        boolean bearsRestart =
+                report.hits().stream().noneMatch(hit -> hit.fault().equals(ContextDeployments.RESTART))
+                        || execute(Rehearsal.afterRestart(search.baselines())).hasPassed();
+        return bearsRestart ? Optional.empty() : Optional.of(end(SetAside.STARTS_ONLY_ONCE));
     }
 
     /** Repeats the case in turns with runs without faults, until chance cannot explain the failures. */

@@ -56,7 +56,7 @@ public final class TestReads implements Moments.Listener {
         boolean isBackground = step.stepNames().stream()
                 .allMatch(
                         name -> usual.isBackground(name) || usual.isBackground(StepLog.Form.EMPTY_ANSWER.kindOf(name)));
-        if (step.role() == RequestRole.WRITES || step.role() == RequestRole.SENDS) {
+        if (step.role().isWrite()) {
             hasTestWritten |= step.caller() == Caller.TEST && step.role() == RequestRole.WRITES;
             if (!isBackground && step.caller() != Caller.TEST) {
                 sinceRest.clear();

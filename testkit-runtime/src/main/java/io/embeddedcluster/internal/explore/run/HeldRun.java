@@ -5,12 +5,15 @@ import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A run without faults in which the testkit holds the test. A failure only shows that the test does not bear this hold. */
 abstract class HeldRun extends Run {
 
     private static final long serialVersionUID = 1L;
+
+    private transient @Nullable IllegalStateException refusal;
 
     HeldRun(String endOfName) {
         super(QuietRun.NAME + endOfName);
@@ -19,6 +22,15 @@ abstract class HeldRun extends Run {
     @Override
     public final boolean hasFaults() {
         return false;
+    }
+
+    /** Runs a step before the test method. If the step is refused, the run ends as if its test had failed. */
+    final void prepareOrDismiss(Runnable step) {
+        try {
+            step.run();
+        } catch (IllegalStateException refused) {
+            refusal = refused;
+        }
     }
 
     /**
@@ -41,8 +53,10 @@ abstract class HeldRun extends Run {
 
             @Override
             public void finish(Optional<Throwable> failure) throws Throwable {
-                if (failure.isPresent()) {
-                    throw dismiss(failure.get());
+                Optional<Throwable> first =
+                        Optional.<Throwable>ofNullable(refusal).or(() -> failure);
+                if (first.isPresent()) {
+                    throw dismiss(first.get());
                 }
                 end(Outcome.passed(result.get(), Picture.NONE));
             }

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.hold.HeldTest;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;
+import io.embeddedcluster.internal.moment.ContextDeployments;
 import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -22,12 +23,20 @@ public final class Rehearsal extends HeldRun {
 
     private final Baselines baselines;
     private final Duration leastRest;
+    private boolean restartsFirst;
 
     /** Holds the test for the usual rest, but at least for this time. */
     public Rehearsal(Baselines baselines, Duration leastRest) {
         super(", held until rest");
         this.baselines = baselines;
         this.leastRest = leastRest;
+    }
+
+    /** {@return a run whose application context stops and starts again before the test method} */
+    public static Rehearsal afterRestart(Baselines baselines) {
+        Rehearsal run = new Rehearsal(baselines, Duration.ZERO);
+        run.restartsFirst = true;
+        return run;
     }
 
     /** {@return the widest hold with which the test passes} The runner must skip time. */
@@ -62,6 +71,9 @@ public final class Rehearsal extends HeldRun {
     @Override
     Execution prepare(Trial trial, RequestCallers callers) {
         JoinedWorld world = trial.world();
+        if (restartsFirst) {
+            prepareOrDismiss(() -> ContextDeployments.restartBeforeTest(world.moments()));
+        }
         Progress progress = Progress.begin(world.moments(), baselines.progressRule());
         Rest rest = new Rest(world.moments(), List.of(), progress);
         HeldTest held = HeldTest.rehearsal(

@@ -63,6 +63,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
     }
 
+    /** @param ofTest the occurrence as plain data, if it may be a call of the test */
+    private record Call(Occurrence occurrence, Optional<SeenCall> ofTest) {}
+
     /** An occurrence after the end of the test method. */
     private record Late(Occurrence occurrence, long nanos) {}
 
@@ -143,10 +146,13 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private void countAllNames(Occurrence occurrence) {
-        countEachSubject(bySubject, occurrence::name, occurrence);
-        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, occurrence);
-        count(wide, occurrence.wideName(), occurrence);
-        count(widest, occurrence.widestName(), occurrence);
+        Call call = new Call(
+                occurrence,
+                Optional.of(occurrence).filter(any -> any.caller().mayBeTest()).map(Occurrence::seen));
+        countEachSubject(bySubject, occurrence::name, call);
+        countEachSubject(ofAnyClient, occurrence::nameForAnyClient, call);
+        count(wide, occurrence.wideName(), call);
+        count(widest, occurrence.widestName(), call);
     }
 
     private static void note(Set<String> names, Occurrence occurrence) {
@@ -156,30 +162,30 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private static void countEachSubject(
-            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Occurrence occurrence) {
-        occurrence.subjects().stream()
+            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Call call) {
+        call.occurrence().subjects().stream()
                 .collect(Collectors.groupingBy(naming, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, subjects) -> {
-                    count(tallies, name, occurrence);
+                    count(tallies, name, call);
                     Tally tally = tallies.get(name);
                     if (tally != null && name.contains("#")) {
                         subjects.stream()
-                                .map(subject -> occurrence.withNumbers(name, subject))
+                                .map(subject -> call.occurrence().withNumbers(name, subject))
                                 .distinct()
-                                .forEach(exact -> count(tally.withNumbers, exact, occurrence));
+                                .forEach(exact -> count(tally.withNumbers, exact, call));
                     }
                 });
     }
 
-    private static void count(Map<String, Tally> tallies, String name, Occurrence occurrence) {
+    private static void count(Map<String, Tally> tallies, String name, Call call) {
         if (tallies.size() < MOST_NAMES || tallies.containsKey(name)) {
-            Tally tally = tallies.computeIfAbsent(name, first -> new Tally(occurrence));
-            int call = tally.counts.merge(occurrence.side(), 1, Integer::sum);
-            if (occurrence.caller().mayBeTest()) {
-                tally.maybeOfTest
-                        .computeIfAbsent(occurrence.side(), first -> new HashMap<>())
-                        .put(call, occurrence.seen());
-            }
+            FaultType.Side side = call.occurrence().side();
+            Tally tally = tallies.computeIfAbsent(name, first -> new Tally(call.occurrence()));
+            int number = tally.counts.merge(side, 1, Integer::sum);
+            call.ofTest()
+                    .ifPresent(seen -> tally.maybeOfTest
+                            .computeIfAbsent(side, first -> new HashMap<>())
+                            .put(number, seen));
         }
     }
 

@@ -193,9 +193,9 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
         return isTestIn(frame -> TestStack.isIn(polls, frame)) ? Caller.MAYBE_TEST : look(call);
     }
 
-    private boolean isTestInCall(Occurrence request, String api) {
+    private boolean isTestInCall(Occurrence request) {
         List<String> methods = request.member().traffic().clientCalls().calls().stream()
-                .filter(call -> call.api().equals(api))
+                .filter(call -> call.api().equals(request.request().api()))
                 .map(Call::method)
                 .toList();
         return !methods.isEmpty() && isTestIn(frame -> methods.contains(TestStack.methodOf(frame)));
@@ -204,7 +204,7 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     private Caller look(Occurrence call) {
         List<String> packages = call.member().traffic().libraryPackages();
         String api = call.request().api();
-        return isTestInCall(call, api)
+        return isTestInCall(call)
                         || isTestIn(frame -> TestStack.isIn(packages, frame)
                                 && (readsOrFillsDatabase(call)
                                         || frame.getMethodName().equalsIgnoreCase(api.replace("_", ""))))

@@ -1,0 +1,137 @@
+package io.embeddedcluster.spring;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.SmartContextLoader;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Runs the application of a test in a second context, which Spring's cache does not know. Threading: the thread of a fault. */
+final class Replica {
+
+    private static final List<String> RUNNERS =
+            List.of("org.springframework.boot.ApplicationRunner", "org.springframework.boot.CommandLineRunner");
+
+    /** These customizers select beans. Other customizers, initializers and the methods for dynamic properties can start servers. */
+    private static final String SELECTING_BEANS = "org\\.springframework\\.(boot|test)\\.(?!.*DynamicProperties).*";
+
+    private final ApplicationBeans first;
+    private final HeldBeans held;
+    private Map<String, Object> firstMemory = Map.of();
+
+    Replica(ApplicationBeans first) {
+        this.first = first;
+        this.held = new HeldBeans(first);
+    }
+
+    /** {@return whether a second context would find work by itself} The test calls only the first context. */
+    boolean suits() {
+        return first.context().getParent() == null && held.areReadable() && findsWork();
+    }
+
+    private boolean findsWork() {
+        return OrderlyStop.listenersOf(first).findAny().isPresent()
+                || OrderlyStop.hasOwnParts(first)
+                || first.namesOf(RUNNERS).anyMatch(first::isOwn)
+                || ClusterBeans.ofType(first.context(), ScheduledTaskHolder.class.getName())
+                        .anyMatch(holder -> !((ScheduledTaskHolder) holder)
+                                .getScheduledTasks()
+                                .isEmpty());
+    }
+
+    /** {@return a function that closes the second context} */
+    Runnable start(TestContext test) {
+        ApplicationBeans second = new ApplicationBeans(load(configurationOf(test)), first.testClass());
+        return () -> {
+            ConfigurableApplicationContext context = second.context();
+            try (context) {
+                requireSameSubscriptions(second);
+                OrderlyStop.listenersOf(second).forEach(Lifecycle::stop);
+                requireSameMemory(second);
+            }
+        };
+    }
+
+    /** No public method returns the configuration of a test, or copies a configuration of an unknown class. */
+    private MergedContextConfiguration configurationOf(TestContext test) {
+        Field field = Objects.requireNonNull(
+                ReflectionUtils.findField(test.getClass(), null, MergedContextConfiguration.class));
+        MergedContextConfiguration original = (MergedContextConfiguration)
+                Objects.requireNonNull(ReflectionTestUtils.getField(test, field.getName()));
+        Set<ContextCustomizer> customizers = original.getContextCustomizers().stream()
+                .filter(customizer -> customizer.getClass().getName().matches(SELECTING_BEANS))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        customizers.add(new ReplicaCustomizer(first, beans -> firstMemory = held.memoryIn(beans)));
+        MergedContextConfiguration copy = new SpringObjenesis().newInstance(original.getClass());
+        ReflectionUtils.doWithFields(
+                original.getClass(),
+                part -> {
+                    ReflectionUtils.makeAccessible(part);
+                    part.set(copy, part.get(original));
+                },
+                part -> !Modifier.isStatic(part.getModifiers()));
+        ReflectionTestUtils.setField(copy, "contextCustomizers", customizers);
+        ReflectionTestUtils.setField(copy, "contextInitializerClasses", Set.of());
+        return copy;
+    }
+
+    private ConfigurableApplicationContext load(MergedContextConfiguration configuration) {
+        Thread.currentThread().setContextClassLoader(first.context().getClassLoader());
+        try {
+            return (ConfigurableApplicationContext)
+                    ((SmartContextLoader) configuration.getContextLoader()).loadContext(configuration);
+        } catch (Exception failure) {
+            throw new IllegalStateException(
+                    "the application cannot start a second time in this JVM: "
+                            + NestedExceptionUtils.getMostSpecificCause(failure),
+                    failure);
+        }
+    }
+
+    /** A test can give its groups and queues random names. Both contexts then get each message, which they would not in production. */
+    private void requireSameSubscriptions(ApplicationBeans second) {
+        Set<String> further = subscriptionsOf(second);
+        further.removeAll(subscriptionsOf(first));
+        if (!further.isEmpty()) {
+            throw new IllegalStateException("only the second replica listens to " + further
+                    + " (expected: the same groups, topics and queues in each context of the test)");
+        }
+    }
+
+    private static Set<String> subscriptionsOf(ApplicationBeans beans) {
+        return beans.containers().ofApplication().stream()
+                .filter(Lifecycle::isRunning)
+                .flatMap(container ->
+                        Stream.concat(ListenerContainers.sourcesOf(container), ListenerContainers.groupOf(container)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void requireSameMemory(ApplicationBeans second) {
+        Map<String, Object> memory = held.memoryIn(second.factory());
+        Optional<String> changed = Stream.concat(memory.keySet().stream(), firstMemory.keySet().stream())
+                .filter(place -> !Objects.equals(memory.get(place), firstMemory.get(place)))
+                .sorted()
+                .findFirst();
+        if (changed.isPresent()) {
+            throw new IllegalStateException("the test cannot see what the second replica has kept in " + changed.get()
+                    + " (expected: results on a server, in a mock, or in a bean of the test)");
+        }
+    }
+}

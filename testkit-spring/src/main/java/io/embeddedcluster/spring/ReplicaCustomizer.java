@@ -1,0 +1,143 @@
+package io.embeddedcluster.spring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.MergedContextConfiguration;
+
+/**
+ * Gives a second context the surroundings of the first context: its properties, its servers and databases, and the beans of its test.
+ * The second context has no such beans itself. It finds them in the first bean factory, so it neither starts nor closes them.
+ *
+ * @param beforeWork runs when the beans of the second context exist, and have not started
+ */
+record ReplicaCustomizer(ApplicationBeans first, Consumer<ConfigurableListableBeanFactory> beforeWork)
+        implements ContextCustomizer {
+
+    /** These beans stand for a server, or create, fill or drop its tables. */
+    private static final List<String> OF_SERVERS = List.of(
+            "org.testcontainers.lifecycle.Startable",
+            "org.springframework.kafka.test.EmbeddedKafkaBroker",
+            "org.springframework.boot.autoconfigure.service.connection.ConnectionDetails",
+            "javax.sql.DataSource",
+            "io.r2dbc.spi.ConnectionFactory",
+            "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean",
+            "org.springframework.jdbc.datasource.init.DataSourceInitializer",
+            "org.springframework.r2dbc.connection.init.ConnectionFactoryInitializer",
+            "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer",
+            "org.springframework.boot.autoconfigure.flyway.FlywayMigrationInitializer",
+            "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer",
+            "liquibase.integration.spring.SpringLiquibase");
+
+    /** These sources describe one context. */
+    private static final Set<String> OWN_SOURCES = Set.of("configurationProperties", "server.ports");
+
+    private static final List<String> PORTS = List.of("server.port", "management.server.port");
+
+    /** A deployment gives each replica its own value of these properties. */
+    private static final List<String> IDENTITIES = List.of(
+            "HOSTNAME",
+            "spring.kafka.producer.transaction-id-prefix",
+            "spring.kafka.consumer.properties.group.instance.id",
+            "spring.jms.client-id");
+
+    @Override
+    public void customizeContext(ConfigurableApplicationContext replica, MergedContextConfiguration configuration) {
+        copyProperties(replica.getEnvironment().getPropertySources());
+        copyConnections(replica.getBeanFactory());
+        forwardEvents(replica);
+        // A processor without an order runs after the processors that create mocks.
+        ((BeanDefinitionRegistry) replica.getBeanFactory())
+                .registerBeanDefinition(
+                        ClusterBeans.NAME_PREFIX + "sharing",
+                        new RootBeanDefinition(BeanFactoryPostProcessor.class, () -> this::share));
+    }
+
+    private void copyProperties(MutablePropertySources sources) {
+        first.context().getEnvironment().getPropertySources().stream()
+                .filter(source -> !OWN_SOURCES.contains(source.getName()))
+                .forEach(sources::addLast);
+        Environment usual = first.context().getEnvironment();
+        Map<String, Object> own = new LinkedHashMap<>();
+        own.put("spring.jmx.enabled", "false");
+        own.put("spring.application.admin.enabled", "false");
+        PORTS.stream()
+                .filter(name -> usual.getProperty(name, Integer.class, name.equals(PORTS.get(0)) ? 8080 : 0) > 0)
+                .forEach(name -> own.put(name, "0"));
+        IDENTITIES.stream()
+                .filter(usual::containsProperty)
+                .forEach(name -> own.put(name, "second-" + usual.getProperty(name)));
+        sources.addFirst(new MapPropertySource(ClusterBeans.NAME_PREFIX + "replica", own));
+    }
+
+    /** Spring Boot's conditions must see our connection details. The data sources have their links already. */
+    private void copyConnections(ConfigurableListableBeanFactory replica) {
+        Stream.of(first.factory().getBeanDefinitionNames())
+                .filter(name -> name.startsWith(ClusterBeans.NAME_PREFIX))
+                .forEach(name -> ((BeanDefinitionRegistry) replica)
+                        .registerBeanDefinition(
+                                name,
+                                ((RootBeanDefinition) first.factory().getMergedBeanDefinition(name))
+                                        .cloneBeanDefinition()));
+        ((AbstractBeanFactory) first.factory())
+                .getBeanPostProcessors().stream()
+                        .filter(processor -> processor.getClass().getNestHost().getPackage()
+                                == getClass().getPackage())
+                        .filter(processor -> !(processor instanceof DataSourceLinks))
+                        .forEach(replica::addBeanPostProcessor);
+    }
+
+    /** The listeners of the test get the events of both applications, but only one start and one end. */
+    private void forwardEvents(ConfigurableApplicationContext replica) {
+        SimpleApplicationEventMulticaster ofTest = new SimpleApplicationEventMulticaster();
+        first.eventListeners().stream()
+                .filter(listener -> first.isOfTest(ApplicationBeans.handlerOf(listener)))
+                .forEach(ofTest::addApplicationListener);
+        replica.addApplicationListener(event -> {
+            if (!(event instanceof ApplicationContextEvent)
+                    && !event.getClass().getName().startsWith("org.springframework.boot.")) {
+                ofTest.multicastEvent(event);
+            }
+        });
+    }
+
+    private void share(ConfigurableListableBeanFactory replica) {
+        BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) replica;
+        sharedNames().filter(definitions::containsBeanDefinition).forEach(definitions::removeBeanDefinition);
+        replica.setParentBeanFactory(first.factory());
+        definitions.registerBeanDefinition(
+                ClusterBeans.NAME_PREFIX + "beforeWork",
+                new RootBeanDefinition(SmartInitializingSingleton.class, () -> () -> beforeWork.accept(replica)));
+    }
+
+    /** A processor acts only in its own context. */
+    private Stream<String> sharedNames() {
+        Set<String> processors = Stream.of(BeanPostProcessor.class, BeanFactoryPostProcessor.class)
+                .flatMap(first::namesOf)
+                .collect(Collectors.toSet());
+        Stream<String> ofTest = Stream.of(first.factory().getBeanDefinitionNames())
+                .filter(name -> !first.factory().getBeanDefinition(name).isAbstract())
+                .filter(name -> name.startsWith(ClusterBeans.NAME_PREFIX)
+                        || first.isOfTest(name)
+                        || BeanState.isMockWithoutOriginal(first.factory().getSingleton(name)));
+        return Stream.concat(first.namesOf(OF_SERVERS), ofTest).filter(name -> !processors.contains(name));
+    }
+}
