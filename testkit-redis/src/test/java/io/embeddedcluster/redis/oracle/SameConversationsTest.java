@@ -103,6 +103,9 @@ class SameConversationsTest {
             throws Exception {
         try (RawClient first = new RawClient(server)) {
             first.ask(List.of(Bytes.of("FLUSHALL")));
+            // A case can count the clients, so the server must have seen the end of this client.
+            first.send(List.of(Bytes.of("QUIT")));
+            first.readToEnd();
         }
         Map<String, String> ids = new TreeMap<>();
         for (String given : lines) {
