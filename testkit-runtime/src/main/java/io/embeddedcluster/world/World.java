@@ -59,7 +59,9 @@ public interface World extends AutoCloseable {
      *
      * @throws IllegalArgumentException as for {@link #link}
      */
-    ServiceLink httpLink(String name, String address);
+    default ServiceLink httpLink(String name, String address) {
+        return JoinedWorld.of(this).httpLink(name, address);
+    }
 
     /**
      * Starts instances of the application under test, one after another. Each instance is a node that a test, a schedule or an exploration can kill and
