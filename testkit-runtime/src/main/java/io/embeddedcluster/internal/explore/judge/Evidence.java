@@ -32,6 +32,9 @@ public record Evidence(
         /** One fault of a pair did not come. */
         ONLY_SOME_CAME,
         HAD_NO_TARGET,
+        /** A server has lost its data, the test has failed, and nothing shows that the application has stopped. */
+        LOST_ONLY_DATA,
+
         STILL_LASTED,
         WERE_UNDONE;
 

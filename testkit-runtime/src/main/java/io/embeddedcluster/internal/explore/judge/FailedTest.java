@@ -85,13 +85,12 @@ public final class FailedTest {
 
     private Evidence evidence(boolean hasHitInput) {
         return new Evidence(
-                Evidence.Faults.of(run),
+                lossOfData().isPresent() && decisive.isEmpty() && ending() != Ending.CRASHED
+                        ? Evidence.Faults.LOST_ONLY_DATA
+                        : Evidence.Faults.of(run),
                 ending(),
                 thrown.symptom(),
-                hasHitInput
-                        || (ending() != Ending.CRASHED
-                                && (thrown.isFromOwnCall() || (lossOfData().isPresent() && decisive.isEmpty())))
-                        || isOnlyRedeliveredToTest(),
+                hasHitInput || (thrown.isFromOwnCall() && ending() != Ending.CRASHED) || isOnlyRedeliveredToTest(),
                 hasWorkedOn() || isCutOff(),
                 !missingWork.isEmpty(),
                 List.copyOf(findings().keySet()),

@@ -19,8 +19,8 @@ public final class Judge {
      * @param bearsLostRequest whether the fault loses an answer, and the test passes if the request is lost instead
      */
     public static Judgment of(Evidence run, boolean bearsLostRequest) {
-        if (run.hasPassed() || run.faults() == Faults.HAD_NO_TARGET) {
-            return withoutFailure(run.faults());
+        if (run.hasPassed() || run.faults() == Faults.HAD_NO_TARGET || run.faults() == Faults.LOST_ONLY_DATA) {
+            return byFaults(run.faults());
         }
         if (run.faults() == Faults.NONE_CAME) {
             return Judgment.FLAKY;
@@ -53,10 +53,11 @@ public final class Judge {
         return !run.hasWorkLeft() && (run.has(Harm.DOUBLED) || !run.findings().isEmpty());
     }
 
-    private static Judgment withoutFailure(Faults faults) {
+    private static Judgment byFaults(Faults faults) {
         return switch (faults) {
             case NONE_CAME, ONLY_SOME_CAME -> Judgment.NOT_REACHED;
             case HAD_NO_TARGET -> Judgment.NO_TARGET;
+            case LOST_ONLY_DATA -> Judgment.EXPECTED_LOSS;
             case STILL_LASTED -> Judgment.CUT_SHORT;
             case WERE_UNDONE -> Judgment.PASSED;
         };

@@ -37,7 +37,7 @@ class EmptyServerTest {
     @Test
     void lostDataAloneIsNoFind() {
         assertThat(judge(last(ADD, RequestRole.SENDS, 2), last(READ, RequestRole.RECEIVES, 9)))
-                .isEqualTo(Judgment.REACHED_THE_TEST);
+                .isEqualTo(Judgment.EXPECTED_LOSS);
     }
 
     @Test
@@ -53,7 +53,7 @@ class EmptyServerTest {
         run.refusedNanos = Map.of(READ, second(20));
 
         assertThat(judge(last(READ, RequestRole.RECEIVES, 9), last("XGROUP of key jobs", RequestRole.WRITES, 21)))
-                .isEqualTo(Judgment.REACHED_THE_TEST);
+                .isEqualTo(Judgment.EXPECTED_LOSS);
     }
 
     @Test
@@ -61,6 +61,6 @@ class EmptyServerTest {
         assertThat(judge(last(ADD, RequestRole.SENDS, 12), last(READ, RequestRole.RECEIVES, 9)))
                 .isEqualTo(Judgment.DEADLINE);
         assertThat(judge(last(ADD, RequestRole.SENDS, 12), last(READ, RequestRole.RECEIVES, 13)))
-                .isEqualTo(Judgment.REACHED_THE_TEST);
+                .isEqualTo(Judgment.EXPECTED_LOSS);
     }
 }
