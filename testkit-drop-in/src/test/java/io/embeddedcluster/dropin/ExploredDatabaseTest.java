@@ -51,7 +51,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 @SuppressWarnings("deprecation") // Testcontainers 2 has moved the container.
 class ExploredDatabaseTest {
     private static final String ALL_BUT_LOSSES =
-            "close-,late-,outage,restart-,context,read-only,then,of topic,of group,by client,IDLE,LOGIN";
+            "close-,late-,outage,restart-,stall-,context,read-only,then,of topic,of group,by client,IDLE,LOGIN";
     private static final String SERVERS = "spring.kafka.bootstrap-servers=${spring.embedded.kafka.brokers}";
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 class KeptContextTest {
 
     private static final String ALL_BUT_LOSSES =
-            "close-,late-,outage,restart-,context,then,session,of topic,of group,by client,IDLE,LOGIN";
+            "close-,late-,outage,restart-,stall-,context,then,session,of topic,of group,by client,IDLE,LOGIN";
     private static final String NEW_CONTEXT = "Each case needs a new application context, because ";
     private static final Path STARTS = Path.of("target", "context-starts.txt");
 

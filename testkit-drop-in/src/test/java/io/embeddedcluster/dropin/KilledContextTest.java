@@ -36,7 +36,7 @@ import org.testcontainers.kafka.KafkaContainer;
 @Tag("comparison")
 class KilledContextTest {
     private static final String ALL_BUT_KILLS =
-            "lose-,close-,late-,outage,restart-,member,pause-,then,PRODUCE,FETCH,coordinator,refuse";
+            "lose-,close-,late-,outage,restart-,stall-,member,pause-,then,PRODUCE,FETCH,coordinator,refuse";
     private static final String MANUAL = "spring.kafka.listener.ack-mode=manual_immediate";
     private static final String SERVERS = "spring.kafka.bootstrap-servers=${spring.embedded.kafka.brokers}";
 

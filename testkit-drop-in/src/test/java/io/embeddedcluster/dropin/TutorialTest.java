@@ -21,7 +21,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Tag("explores")
 class TutorialTest {
     static final String ALL_BUT_THE_EXPULSION =
-            "lose-,close-,late-,outage,restart-,context,then,of topic,shipments,add-,IDLE,LOGIN";
+            "lose-,close-,late-,outage,restart-,stall-,context,then,of topic,shipments,add-,IDLE,LOGIN";
 
     @Test
     @Tag("comparison")
@@ -40,7 +40,7 @@ class TutorialTest {
         Class<?> ordinary = Class.forName(Shipping.class.getName() + "Test");
         Build build = Build.withSwitch(
                 ordinary,
-                "request,close-,late-,outage,restart-,context,then,of topic,of group,by client,session,read-only,IDLE,LOGIN");
+                "request,close-,late-,outage,restart-,stall-,context,then,of topic,of group,by client,session,read-only,IDLE,LOGIN");
 
         assertThat(build.failures)
                 .singleElement()
@@ -53,7 +53,7 @@ class TutorialTest {
     void faultsOfKafkaAndOfTheDatabaseShowOneBug() throws ClassNotFoundException {
         Build build = Build.withSwitch(
                 Class.forName(Shipping.class.getName() + "Test"),
-                "request,close-,late-,outage,restart-,context,then,PRODUCE,METADATA,session,add-,IDLE,LOGIN");
+                "request,close-,late-,outage,restart-,stall-,context,then,PRODUCE,METADATA,session,add-,IDLE,LOGIN");
 
         assertThat(build.summary())
                 .containsPattern("violation.*: expel-member ")
@@ -68,7 +68,7 @@ class TutorialTest {
     void inputThatTheTestHasNeverSentIsNotLost() throws ClassNotFoundException {
         Build build = Build.withSwitch(
                 Class.forName(Shipping.class.getName() + "Test"),
-                "lose-,close-,late-,outage-of,restart-,context,then,of topic,of group,by client,session,IDLE,LOGIN");
+                "lose-,close-,late-,outage-of,restart-,stall-,context,then,of topic,of group,by client,session,IDLE,LOGIN");
 
         assertThat(build.failures)
                 .singleElement()

@@ -115,7 +115,13 @@ class ExploredLocalFilesTest {
     void contextThatChangesATemporaryFileIsNotKept() {
         assertThat(withSwitch(
                         LedgerTestCase.class,
-                        Map.of("workers", "1", "seconds", "300", "except", "then,outage,late,restart,close,pause")))
+                        Map.of(
+                                "workers",
+                                "1",
+                                "seconds",
+                                "300",
+                                "except",
+                                "then,outage,late,restart,close,pause,stall")))
                 .contains("Each case needs a new application context, because the temporary file " + name)
                 .doesNotContain("runs without faults");
     }

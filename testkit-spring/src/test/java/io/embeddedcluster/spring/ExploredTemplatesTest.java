@@ -44,7 +44,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 class ExploredTemplatesTest {
 
     private static final String OTHER_FAULTS =
-            "lose-,close-,very-,outage,restart-,member,time-out,block-,then,FETCH,MESSAGE,ACK,COMMIT";
+            "lose-,close-,very-,outage,restart-,stall-,member,time-out,block-,then,FETCH,MESSAGE,ACK,COMMIT";
 
     private static String summary(Class<?> testCase, String except) {
         return Summaries.of(testCase, Map.of("fail", "none", "except", except));

@@ -44,7 +44,7 @@ import org.springframework.messaging.handler.annotation.Header;
 @Isolated("an exploration closes contexts in Spring's cache, which all classes of a JVM share")
 class KilledListenersTest {
     private static final String OTHER_FAULTS =
-            "lose-,close-,late-,outage,restart-,member,time-out,block-,cancel-,nack,refuse-,then";
+            "lose-,close-,late-,outage,restart-,stall-,member,time-out,block-,cancel-,nack,refuse-,then";
 
     private static String summary(Class<?> testCase) {
         return Summaries.of(testCase, Map.of("fail", "none", "except", OTHER_FAULTS));

@@ -45,7 +45,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 @Isolated
 class SqlExplorationTest {
 
-    private static final String ONLY_STATEMENTS = "instance,outage,late,close,START,LOGIN,IDLE,EFFECT,then";
+    private static final String ONLY_STATEMENTS = "instance,outage,late,stall,close,START,LOGIN,IDLE,EFFECT,then";
 
     enum Mistake {
         NONE,

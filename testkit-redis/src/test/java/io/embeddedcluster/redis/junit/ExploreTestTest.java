@@ -82,7 +82,8 @@ WRONG  key count has "2", and "1" without faults.
                 .contains("but was: \"2\"");
         JsonObject file = file(results);
         assertThat(file.keySet())
-                .containsExactly("format", "version", "test", "shard", "runs", "millis", "untriedKinds", "cases");
+                .containsExactly(
+                        "format", "version", "test", "shard", "runs", "millis", "remarks", "untriedKinds", "cases");
         assertThat(file.get("version").getAsInt()).isOne();
         assertThat(file.getAsJsonArray("cases").get(0).toString())
                 .startsWith(

@@ -38,7 +38,7 @@ import redis.clients.jedis.params.SetParams;
 @Tag("comparison")
 class FoundBugsTest {
     private static final String ONLY_LOST_ANSWERS =
-            "embeddedcluster.explore.except=close,late,outage,request,restart,loading,then,GET,alive";
+            "embeddedcluster.explore.except=close,late,outage,request,restart,stall,loading,then,GET,alive";
 
     private static String explore(Class<?> testCase) {
         return summary(run(testCase, ONLY_WARN, ONLY_LOST_ANSWERS));

@@ -34,7 +34,7 @@ class LongOutageTest {
 
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final String ONLY_OUTAGES =
-            "embeddedcluster.explore.except=answer,close,request,restart,client,instance,START,IDLE";
+            "embeddedcluster.explore.except=answer,close,request,restart,stall,client,instance,START,IDLE";
 
     @ParameterizedTest
     @ValueSource(classes = {LatchTestCase.class, FutureTestCase.class, LoopTestCase.class, AwaitTestCase.class})

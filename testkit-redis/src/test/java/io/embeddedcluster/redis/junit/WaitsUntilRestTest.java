@@ -47,7 +47,7 @@ import redis.clients.jedis.exceptions.JedisException;
 class WaitsUntilRestTest {
 
     private static final String ONLY_LOST_REQUESTS =
-            "embeddedcluster.explore.except=answer,close,late,outage,restart,then,SISMEMBER,BLPOP";
+            "embeddedcluster.explore.except=answer,close,late,outage,restart,stall,then,SISMEMBER,BLPOP";
 
     enum Wait {
         AWAITILITY,
