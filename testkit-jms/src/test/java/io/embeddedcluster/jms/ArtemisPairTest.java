@@ -162,11 +162,20 @@ class ArtemisPairTest {
     }
 
     private void awaitRecovery() {
+        showingJournal(() -> cluster.await().isRecovered());
+    }
+
+    private void showingJournal(Runnable wait) {
         try {
-            cluster.await().isRecovered();
+            wait.run();
         } catch (ClusterStateException stuck) {
+            List<JournalEntry> ofNodes = cluster.journal().since(0).stream()
+                    .filter(entry -> entry.kind().matches("broker-.*|lock-.*|fault-.*|start|kill|shutdown"))
+                    .toList();
             throw new AssertionError(
-                    "the journal ends with " + cluster.journal().since(Math.max(0, nextEntry - SHOWN_ENTRIES)), stuck);
+                    "the journal ends with "
+                            + ofNodes.subList(Math.max(0, ofNodes.size() - SHOWN_ENTRIES), ofNodes.size()),
+                    stuck);
         }
     }
 
@@ -201,10 +210,10 @@ class ArtemisPairTest {
     }
 
     private void awaitActive(ClusterNode broker) {
-        cluster.await().until(broker + " is active", () -> {
+        showingJournal(() -> cluster.await().until(broker + " is active", () -> {
             readJournal();
             return active.equals(Set.of(broker.toString()));
-        });
+        }));
         load.awaitProgress();
     }
 
