@@ -115,7 +115,7 @@
       </resource>
       <resource>
         <directory>${maven.multiModuleProjectDirectory}/testkit-agent/target/bundle</directory>
-        <targetPath>io/embeddedcluster/internal/explore/run/worker</targetPath>
+        <targetPath>io/embeddedcluster/internal/jvm</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -1,7 +1,6 @@
 package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.world.Effects;
@@ -94,15 +93,5 @@ class FaultAtItsMomentTest {
 
         slow.join();
         assertThat(booked.count()).isEqualTo(2);
-    }
-
-    @Test
-    void plainTestRefusesToStallTheCallerOfAProducer() {
-        Fault stall = world.faults().at("PRODUCE").inject("stall-thread");
-
-        placeOrder();
-
-        assertThatThrownBy(stall::close)
-                .hasMessageContainingAll("a plain test cannot stop the thread", "@ExploreTest", "at an effect");
     }
 }

@@ -1,10 +1,8 @@
 package io.embeddedcluster.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.internal.engine.Database;
@@ -19,7 +17,6 @@ import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -96,21 +93,6 @@ class InMemoryTest {
         assertThat(connection.isValid(30)).isFalse();
         connection.close();
         assertThat(orders()).hasSize(rowCount);
-    }
-
-    @Test
-    void plainTestStallsTheThreadOfAStatement(World world) throws SQLException {
-        Fault stall = world.faults().at("COMMIT after INSERT into orders").inject("stall-thread");
-        statement.execute(ORDER);
-        CompletableFuture<?> commit = CompletableFuture.runAsync(
-                () -> assertThatCode(connection::commit).doesNotThrowAnyException());
-        world.await().until("the thread stands still", () -> stall.timesFired() == 1);
-
-        assertThat(orders()).isEmpty();
-        stall.close();
-
-        commit.join();
-        assertThat(orders()).containsExactly("coat");
     }
 
     /** The functions of {@link #hiddenWriteKeepsItsCommit}. */

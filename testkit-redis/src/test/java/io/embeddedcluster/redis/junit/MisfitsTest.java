@@ -6,7 +6,7 @@ import static io.embeddedcluster.redis.junit.Explorations.run;
 import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.explore.run.worker.WorkerCommand;
+import io.embeddedcluster.internal.jvm.ChildJvm;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
@@ -95,8 +95,8 @@ class MisfitsTest {
     @Test
     void jdkWithUnknownClassFilesGetsOneLineAndNoWorkers() throws IOException, InterruptedException {
         String name = "io/embeddedcluster/internal/agent/asm/ClassReader.class";
-        try (ZipInputStream agent = new ZipInputStream(
-                Objects.requireNonNull(WorkerCommand.class.getResourceAsStream("testkit-agent.jar")))) {
+        try (ZipInputStream agent =
+                new ZipInputStream(Objects.requireNonNull(ChildJvm.class.getResourceAsStream("testkit-agent.jar")))) {
             while (!agent.getNextEntry().getName().equals(name)) {
                 agent.closeEntry();
             }

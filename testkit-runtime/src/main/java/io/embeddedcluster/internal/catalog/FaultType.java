@@ -82,7 +82,7 @@ public record FaultType(
         LASTS_LONG,
         /** The test must not go on with its own work during this long fault, because no client can work, or because its next step could overtake this step. */
         HOLDS_TEST,
-        /** The calling thread stands still. Only the agent knows this thread, so only a worker can inject the fault at each write. */
+        /** The calling thread stands still. At a request, only the agent knows this thread. */
         STALLS_THREAD,
         /** Only a plan in real time has this fault, because there a longer fault can use up the wait of a test. */
         ONLY_IN_REAL_TIME,

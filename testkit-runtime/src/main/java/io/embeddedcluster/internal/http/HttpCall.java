@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param hasGotContinue whether the link itself has asked the client for the body
  * @spec https://www.rfc-editor.org/rfc/rfc9110#section-9.2 Common Method Properties
  */
-record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean hasGotContinue) {
+public record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean hasGotContinue) {
 
     /** The methods that change nothing. */
     static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
@@ -43,7 +43,12 @@ record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean hasGotCont
     }
 
     private String route() {
-        return ID.matcher(path()).replaceAll("#");
+        return route(path());
+    }
+
+    /** {@return a path with {@code #} in the place of its ids} */
+    public static String route(String path) {
+        return ID.matcher(path).replaceAll("#");
     }
 
     /** {@return a name such as <code>POST /orders/#/items</code>} */

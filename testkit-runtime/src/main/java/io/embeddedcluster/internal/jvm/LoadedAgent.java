@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 
 /** The agent of this JVM. Its classes are on the boot class path, so this class calls them by reflection. Threading: any thread. */
 public final class LoadedAgent {
-    private static final String CLASS = "io.embeddedcluster.internal.agent.Agent";
-    private static final String HOOKS = "io.embeddedcluster.internal.agent.WatchedCalls";
+    /** The names of all classes of the agent begin with this text. */
+    public static final String PACKAGE = "io.embeddedcluster.internal.agent.";
+
+    private static final String CLASS = PACKAGE + "Agent";
+    private static final String HOOKS = PACKAGE + "WatchedCalls";
 
     /** The agent knows these ends of the name of a method. */
     private static final String BEGINS = " begins";

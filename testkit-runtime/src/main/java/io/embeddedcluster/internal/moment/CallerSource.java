@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.Caller;
 import java.util.Optional;
 
-/** Says whose call a request is. Only an exploration has such a source. Threading: any thread. */
+/** Says whose call a request is. An exploration has such a source, and a plain test while it stalls a thread. Threading: any thread. */
 public interface CallerSource {
     /** The source of a plain test, which knows nothing. */
     CallerSource NONE = new CallerSource() {};

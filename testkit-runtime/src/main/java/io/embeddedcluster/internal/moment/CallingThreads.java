@@ -4,7 +4,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The threads of the application that call a client. Only an exploration knows them. Threading: any thread. */
+/** The threads of the application that call a client. Only the agent knows them. Threading: any thread. */
 public interface CallingThreads {
 
     /** The place at which the thread of a write can stand still, so that no timeout of its client runs out. */

@@ -4,13 +4,16 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.journal.Vocabularies;
 import io.embeddedcluster.world.MomentFaults;
+import java.util.function.Supplier;
 
 /**
  * Lets a test inject a fault at a moment.
  *
  * @param chain the faults of the first member of the world
+ * @param threads shows the threads behind the calls, and returns a function that ends this
  */
-public record MomentInjector(Moments moments, ActiveFaults chain, String moment, int call) implements MomentFaults {
+public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runnable> threads, String moment, int call)
+        implements MomentFaults {
 
     /** Checks the number. */
     public MomentInjector {
@@ -20,18 +23,18 @@ public record MomentInjector(Moments moments, ActiveFaults chain, String moment,
     }
 
     /** Selects the first occurrence of a moment. */
-    public static MomentFaults at(Moments moments, String moment) {
+    public static MomentFaults at(Moments moments, String moment, Supplier<Runnable> threads) {
         if (!moment.matches("[A-Z][A-Z0-9_.-]*( .+)?")) {
             throw new IllegalArgumentException(
                     "moment: \"" + moment + "\" (expected: a name such as PRODUCE of topic orders by shipper)");
         }
         ActiveFaults chain = moments.members().get(0).active().beginChain("the moment " + moment, "inject(fault)");
-        return new MomentInjector(moments, chain, moment, 1);
+        return new MomentInjector(moments, chain, threads, moment, 1);
     }
 
     @Override
     public MomentFaults onCall(int number) {
-        return new MomentInjector(moments, chain, moment, number);
+        return new MomentInjector(moments, chain, threads, moment, number);
     }
 
     @Override
@@ -45,12 +48,16 @@ public record MomentInjector(Moments moments, ActiveFaults chain, String moment,
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }
+        Runnable endOfThreads = StalledThread.lacksThreads(aim, moments) ? threads.get() : () -> {};
         SeenMoments seen = new SeenMoments(aim);
         Runnable removal = moments.listen(seen);
         // Such a fault fails no test, because a correction can remove its target, such as the lifetime of a key.
         armed.whenWithoutTarget(() -> chain.unfired().printNow("A fault had nothing to act on: " + aim));
         Fault injected = armed.arm();
-        chain.demandFiring(injected, seen::explain, removal);
+        chain.demandFiring(injected, seen::explain, () -> {
+            removal.run();
+            endOfThreads.run();
+        });
         return injected;
     }
 }

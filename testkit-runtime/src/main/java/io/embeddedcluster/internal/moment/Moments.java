@@ -117,10 +117,12 @@ public final class Moments implements AutoCloseable {
         return deployments;
     }
 
-    /** Lets a source say from now on whose call each request is. */
-    public void use(CallerSource next) {
+    /** Lets a source say from now on whose call each request is, and returns a function that brings the former source back. */
+    public Runnable use(CallerSource next) {
+        CallerSource former = callers;
         callers = next;
         members().forEach(next::watch);
+        return () -> callers = former;
     }
 
     CallerSource callers() {

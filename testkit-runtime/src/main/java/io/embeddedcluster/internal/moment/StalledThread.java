@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * Lets one thread stand still just before a write, while the rest of the application goes on. The thread waits at its {@link CallingThreads.Place}.
- * A plain test knows no threads, so it can stall only an effect, or a request whose client waits without a timeout.
+ *
  */
 final class StalledThread {
 
@@ -37,9 +37,7 @@ final class StalledThread {
     /** {@return the fault at a write that waits at its server} */
     static FaultType atServer(Moments moments, SystemTraffic traffic) {
         return faultType(api -> traffic.role(api).isWrite())
-                .does(context -> moments.callers()
-                        .threads()
-                        .ifPresentOrElse(threads -> holdReader(context, threads), () -> holdRequest(context, traffic)));
+                .does(context -> holdReader(context, moments.callers().threads().orElseThrow()));
     }
 
     private static FaultType faultType(Predicate<String> apis) {
@@ -62,20 +60,11 @@ final class StalledThread {
         }
     }
 
-    private static void holdRequest(FaultContext context, SystemTraffic traffic) {
-        if (!traffic.hasBlockingCalls()) {
-            throw refusal("a plain test cannot stop the thread that calls this client");
-        }
-        context.sleepWhileConnected(LENGTH);
-        if (context.isDisconnected()) {
-            throw refusal("the connection has ended, because a plain test cannot stop its timeouts");
-        }
-    }
-
-    private static IllegalStateException refusal(String reason) {
-        return new IllegalStateException(reason
-                + " (expected: @ExploreTest or -Dembeddedcluster.explore=true, which tries an earlier find first;"
-                + " or this fault at an effect that the application adds just before the write)");
+    /** {@return whether a fault must stop the thread of a request, and the world does not know its threads} */
+    static boolean lacksThreads(ArmedFault.Aim aim, Moments moments) {
+        return aim.fault().equals(NAME)
+                && !aim.moment().startsWith(FaultType.EFFECT)
+                && moments.callers().threads().isEmpty();
     }
 
     /** {@return whether an occurrence counts for the fault} A write that has counted at its call must not count again at its server. */
@@ -83,7 +72,7 @@ final class StalledThread {
         return moments.callers()
                 .threads()
                 .map(threads -> threads.placeOf(write) == CallingThreads.Place.OCCURRENCE)
-                .orElse(true);
+                .orElse(!write.hasNode());
     }
 
     /** Shows a listener the calls of clients that lead to the moment of a stall, and returns a function that ends this. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.source;
 
+import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -15,7 +16,7 @@ public final class OwnWait {
             "java.lang.Object.wait",
             "java.util.concurrent.",
             "jdk.internal.misc.",
-            "io.embeddedcluster.internal.agent.");
+            LoadedAgent.PACKAGE);
 
     private OwnWait() {}
 

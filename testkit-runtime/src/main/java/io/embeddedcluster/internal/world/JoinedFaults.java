@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.caller.PlainThreads;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -110,7 +111,7 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
 
     @Override
     public MomentFaults at(String moment) {
-        return MomentInjector.at(moments, moment);
+        return MomentInjector.at(moments, moment, () -> PlainThreads.show(moments));
     }
 
     @Override

@@ -38,8 +38,7 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
     private static final String REPLICATED = "a master with a replica";
 
     List<FaultType> all() {
-        Predicate<String> writes = api -> adapter.traffic().role(api) == RequestRole.WRITES
-                || adapter.traffic().role(api) == RequestRole.SENDS;
+        Predicate<String> writes = api -> adapter.traffic().role(api).isWrite();
         List<FaultType> faultTypes = new ArrayList<>(List.of(
                 loseAnswer(
                         "lose-answer",

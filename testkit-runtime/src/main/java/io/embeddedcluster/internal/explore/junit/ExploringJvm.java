@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.caller.SelfAttachment;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
 import io.embeddedcluster.internal.explore.run.SetUpPlace;
 import io.embeddedcluster.internal.explore.run.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
-import io.embeddedcluster.internal.explore.run.worker.SelfAttachment;
 import io.embeddedcluster.internal.explore.run.worker.WorkerPool;
 import io.embeddedcluster.internal.explore.setting.LinesOfSeveralTests;
 import io.embeddedcluster.internal.explore.summary.overview.NewExplorations;

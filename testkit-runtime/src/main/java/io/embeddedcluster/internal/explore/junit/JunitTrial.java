@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.caller.CallWatch;
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.Dismissal;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Trial;
-import io.embeddedcluster.internal.explore.run.caller.CallWatch;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.FailureFile;

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.caller.CallWatch;
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.SetUpPlace;
-import io.embeddedcluster.internal.explore.run.caller.CallWatch;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;

@@ -69,6 +69,6 @@ public record Step(
 
     /** {@return whether the step is a send, another write or an effect} */
     public boolean isWrite() {
-        return role == RequestRole.SENDS || role == RequestRole.WRITES;
+        return role.isWrite();
     }
 }

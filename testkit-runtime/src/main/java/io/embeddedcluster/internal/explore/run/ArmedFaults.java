@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.InstanceFailure;
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.source.CallLine;

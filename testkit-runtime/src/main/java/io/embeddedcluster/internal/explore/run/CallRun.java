@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore.run;
 
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.record.TestCalls;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;

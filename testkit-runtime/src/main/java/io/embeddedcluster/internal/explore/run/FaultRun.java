@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.application.InstanceFailure;
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.world.JoinedWorld;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run;
 
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
 import io.embeddedcluster.internal.explore.record.RunRecord;
@@ -11,7 +12,6 @@ import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.explore.record.Work;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore.run;
 
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.plan.Baselines;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.hold.HeldTest;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.explore.record.StateReader;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.TestReads;
+import io.embeddedcluster.internal.explore.run.stub.WebRequests;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Progress;
@@ -42,6 +43,7 @@ final class RestingCalls implements AutoCloseable {
     private final Progress progress;
     private final Rest rest;
     private final TestReads reads;
+    private final WebRequests requests;
     private final List<Runnable> closings = new ArrayList<>();
     private final List<TestCalls.Call> calls = new ArrayList<>();
 
@@ -60,7 +62,9 @@ final class RestingCalls implements AutoCloseable {
         rest = new Rest(moments, List.of(), progress);
         reads = new TestReads(baselines.usual());
         LoadedAgent agent = LoadedAgent.ofWorker().orElseThrow();
+        requests = new WebRequests(agent, code);
         closings.addAll(List.of(
+                requests::close,
                 agent.watchBounds(baselines.calledMethods(), () -> atBound(this::begin), () -> atBound(this::end)),
                 agent.watchCalls(
                         world.members().stream()
@@ -91,6 +95,7 @@ final class RestingCalls implements AutoCloseable {
 
     private void begin(CallOfTest call) {
         awaitRest();
+        requests.forget();
     }
 
     private void end(CallOfTest call) {
@@ -99,7 +104,7 @@ final class RestingCalls implements AutoCloseable {
         long writesAtReturn = progress.writeCount();
         awaitRest();
         if (!state.equals(before)) {
-            calls.add(new TestCalls.Call(call.name(), before, state));
+            calls.add(new TestCalls.Call(requests.first().orElse(call.name()), before, state));
             hasLaterWork |= progress.writeCount() > writesAtReturn;
             reads.afterWritingCall();
         }

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.application.InstanceFailure;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.report.Picture;

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.run;
 
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;

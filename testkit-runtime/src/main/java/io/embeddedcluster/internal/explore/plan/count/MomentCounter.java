@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
+import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.explore.record.OwnCalls;
-import io.embeddedcluster.internal.explore.run.caller.RequestCallers;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.SeenCall;

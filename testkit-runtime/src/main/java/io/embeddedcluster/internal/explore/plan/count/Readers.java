@@ -39,7 +39,7 @@ final class Readers {
         if (readers.size() + targets.size() + writers.size() >= MOST_NAMES) {
             return;
         }
-        if (call.role() == RequestRole.SENDS || call.role() == RequestRole.WRITES) {
+        if (call.role().isWrite()) {
             writers.add(call.request().clientId());
         }
         for (RequestSubject subject : call.subjects()) {
@@ -118,8 +118,7 @@ final class Readers {
 
     /** {@return whether a consumer of the test gets or confirms messages with this request} */
     boolean have(Occurrence call) {
-        return call.role() != RequestRole.SENDS
-                && call.role() != RequestRole.WRITES
+        return !call.role().isWrite()
                 && call.instance().isEmpty()
                 && ofTest().stream()
                         .anyMatch(

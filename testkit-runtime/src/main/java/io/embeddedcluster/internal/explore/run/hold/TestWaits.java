@@ -31,7 +31,6 @@ public final class TestWaits implements AutoCloseable {
     /** This class reads the clock for a wait, although it is not on its stack. */
     static final String MOCKITO_TIMER = "org.mockito.internal.util.Timer";
 
-    private static final String AGENT = "io.embeddedcluster.internal.agent.";
     private static final String MOCKITO = "org.mockito.internal.verification.";
 
     private static final Pattern JDK = Pattern.compile("(java|jdk|sun|kotlin)\\..*");
@@ -121,7 +120,7 @@ public final class TestWaits implements AutoCloseable {
     private List<StackTraceElement> stack() {
         StackTraceElement[] all = test.getStackTrace();
         List<StackTraceElement> frames = Stream.of(all)
-                .dropWhile(frame -> !frame.getClassName().startsWith(AGENT))
+                .dropWhile(frame -> !frame.getClassName().startsWith(LoadedAgent.PACKAGE))
                 .toList();
         return frames.subList(
                 0,
@@ -133,7 +132,9 @@ public final class TestWaits implements AutoCloseable {
     }
 
     private static Stream<String> names(List<StackTraceElement> stack) {
-        return stack.stream().map(StackTraceElement::getClassName).filter(name -> !name.startsWith(AGENT));
+        return stack.stream()
+                .map(StackTraceElement::getClassName)
+                .filter(name -> !name.startsWith(LoadedAgent.PACKAGE));
     }
 
     private static String innermost(List<StackTraceElement> stack) {
@@ -160,7 +161,7 @@ public final class TestWaits implements AutoCloseable {
 
     private static boolean hasHook(List<StackTraceElement> stack, String hook) {
         return stack.stream()
-                .anyMatch(frame -> frame.getClassName().startsWith(AGENT)
+                .anyMatch(frame -> frame.getClassName().startsWith(LoadedAgent.PACKAGE)
                         && frame.getMethodName().equals(hook));
     }
 

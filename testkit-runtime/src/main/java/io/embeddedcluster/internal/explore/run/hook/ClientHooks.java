@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.explore.run.hook;
 
+import static io.embeddedcluster.internal.caller.CallWatch.SOCKET_READ;
+import static io.embeddedcluster.internal.caller.CallWatch.SOCKET_WRITE;
+
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
@@ -12,12 +15,6 @@ import java.util.stream.Stream;
 
 /** Lists all parts of a system's clients that its {@link ClientCalls} name. */
 public final class ClientHooks {
-
-    /** A blocking socket shows the callers of all other clients. */
-    public static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
-
-    /** A read with a timeout calls this method after each of its waits. */
-    public static final String SOCKET_READ = "sun.nio.ch.NioSocketImpl.tryRead";
 
     /** Each run needs this hook, with or without the agent. */
     public static final Hook STREAMS_DEFAULT = new Hook(

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.run.stub;
 
-import io.embeddedcluster.internal.explore.run.hook.ClientHooks;
+import io.embeddedcluster.internal.caller.CallWatch;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
 import java.util.ArrayDeque;
@@ -25,7 +25,7 @@ final class CallsOfTest {
 
     /** A blocking socket shows its caller at each write. The other methods get a request whose text has its method and its URL. */
     static final Set<String> METHODS = Set.of(
-            ClientHooks.SOCKET_WRITE, "jdk.internal.net.http.HttpClientImpl.sendAsync", "okhttp3.OkHttpClient.newCall");
+            CallWatch.SOCKET_WRITE, "jdk.internal.net.http.HttpClientImpl.sendAsync", "okhttp3.OkHttpClient.newCall");
 
     private static final Pattern SOCKET = Pattern.compile("\\bport=(\\d+),localport=(\\d+)");
     private static final Pattern PORT_OF_URL = Pattern.compile("http://[^/\\s]*:(\\d{1,5})");
@@ -55,7 +55,7 @@ final class CallsOfTest {
 
     /** @param objects of the hook: a socket, or a client and its request */
     void add(String method, List<Object> objects, TestCode code) {
-        if (method.equals(ClientHooks.SOCKET_WRITE)) {
+        if (method.equals(CallWatch.SOCKET_WRITE)) {
             addWrite(objects.get(0), code);
         } else if (objects.size() > 1) {
             addCall(method, objects.get(0), objects.get(1).toString(), code);

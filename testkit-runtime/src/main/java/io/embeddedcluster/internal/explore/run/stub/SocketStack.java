@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run.stub;
 
+import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
@@ -31,7 +32,6 @@ record SocketStack(String thread, List<StackTraceElement> frames) {
     private static final String THREAD_OF_STUB = "MockServer";
 
     private static final String OWN_LOOP = "embedded-cluster-loop";
-    private static final String AGENT = "io.embeddedcluster.internal.agent.";
     private static final Pattern TESTKIT = Pattern.compile("io\\.embeddedcluster\\.(\\w+\\.)?internal\\..*");
     private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
     private static final Pattern LIBRARY = Pattern.compile("^((?:[a-z]\\w*\\.)?[a-z]\\w*)\\..*");
@@ -53,8 +53,8 @@ record SocketStack(String thread, List<StackTraceElement> frames) {
         return new SocketStack(
                 Thread.currentThread().getName(),
                 Stream.of(new Throwable().getStackTrace())
-                        .dropWhile(frame -> !frame.getClassName().startsWith(AGENT))
-                        .dropWhile(frame -> frame.getClassName().startsWith(AGENT))
+                        .dropWhile(frame -> !frame.getClassName().startsWith(LoadedAgent.PACKAGE))
+                        .dropWhile(frame -> frame.getClassName().startsWith(LoadedAgent.PACKAGE))
                         .toList());
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run.worker;
 
+import io.embeddedcluster.internal.jvm.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,5 +1,5 @@
 /** Says whether the test or the application has made a call. Start with {@code RequestCallers}. */
 @NullMarked
-package io.embeddedcluster.internal.explore.run.caller;
+package io.embeddedcluster.internal.caller;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,8 @@
-package io.embeddedcluster.internal.explore.run.worker;
+package io.embeddedcluster.internal.caller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.jvm.ChildJvm;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.io.IOException;
 import java.nio.file.Files;

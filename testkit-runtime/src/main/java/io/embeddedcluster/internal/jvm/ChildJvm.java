@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.explore.run.worker;
+package io.embeddedcluster.internal.jvm;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,14 +13,15 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /** The command and the jars of a JVM that this JVM starts. */
-final class ChildJvm {
+public final class ChildJvm {
     /** The options of this JVM have the content of these variables already. */
     private static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private ChildJvm() {}
 
-    static ProcessBuilder builder(List<String> arguments) {
+    /** {@return a command for the Java of this JVM} */
+    public static ProcessBuilder builder(List<String> arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder builder = new ProcessBuilder(
                         Stream.concat(Stream.of(java), arguments.stream()).toList())
@@ -30,7 +31,7 @@ final class ChildJvm {
     }
 
     /** {@return the jar of the agent} The first call for a folder writes it. */
-    static Path agentIn(Path folder) throws IOException {
+    public static Path agentIn(Path folder) throws IOException {
         Path file = folder.resolve("agent.jar");
         if (!Files.exists(file)) {
             try (InputStream jar = Optional.ofNullable(ChildJvm.class.getResourceAsStream("testkit-agent.jar"))
@@ -42,7 +43,7 @@ final class ChildJvm {
     }
 
     /** {@return a jar that has only a manifest} The first call for a file writes it. */
-    static Path jarOfManifest(Path file, Map<String, String> attributes) throws IOException {
+    public static Path jarOfManifest(Path file, Map<String, String> attributes) throws IOException {
         if (!Files.exists(file)) {
             Manifest manifest = new Manifest();
             manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");

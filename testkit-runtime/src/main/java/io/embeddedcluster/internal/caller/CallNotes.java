@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.explore.run.caller;
+package io.embeddedcluster.internal.caller;
 
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.edge.EdgeRequest;

@@ -1,7 +1,8 @@
-package io.embeddedcluster.internal.explore.run.worker;
+package io.embeddedcluster.internal.caller;
 
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.jvm.ChildJvm;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -15,13 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Loads the agent into this JVM, which explores without workers. Here the agent only shows calls, and leaves the clock as it is. A JVM may not
+ * Loads the agent into this JVM, which explores without workers or stalls a thread. Here the agent only shows calls, and leaves the clock as it is. A JVM may not
  * attach to itself, so a child process does it.
  *
  * <p>Threading: any thread.
  */
 public final class SelfAttachment {
-    private static final String PACKAGE = "io.embeddedcluster.internal.agent.";
     private static final String WITHOUT_ATTACH = "-XX:+DisableAttachMechanism";
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -63,7 +63,7 @@ public final class SelfAttachment {
                 folder.resolve("starter.jar"),
                 Map.of(
                         "Agent-Class",
-                        PACKAGE + "Agent",
+                        LoadedAgent.PACKAGE + "Agent",
                         "Boot-Class-Path",
                         agent.getFileName().toString(),
                         "Can-Retransform-Classes",
@@ -75,7 +75,7 @@ public final class SelfAttachment {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         agent.toString(),
-                        PACKAGE + "Attacher",
+                        LoadedAgent.PACKAGE + "Attacher",
                         Long.toString(ProcessHandle.current().pid()),
                         starter.toAbsolutePath().toString()))
                 .redirectOutput(output.toFile())

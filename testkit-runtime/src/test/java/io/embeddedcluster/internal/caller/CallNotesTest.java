@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.explore.run.caller;
+package io.embeddedcluster.internal.caller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,11 +1,10 @@
-package io.embeddedcluster.internal.explore.run.caller;
+package io.embeddedcluster.internal.caller;
 
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.explore.run.hook.ClientHooks;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.moment.CallingThreads;
 import io.embeddedcluster.internal.source.CallLine;
@@ -36,6 +35,12 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 public final class CallWatch implements AutoCloseable {
 
+    /** A blocking socket shows the callers of all clients without a hook of their own. */
+    public static final String SOCKET_WRITE = "sun.nio.ch.NioSocketImpl.write";
+
+    /** A read with a timeout calls this method after each of its waits. */
+    public static final String SOCKET_READ = "sun.nio.ch.NioSocketImpl.tryRead";
+
     private static final Pattern LOCAL_PORT = Pattern.compile("localport=(\\d+)");
 
     private final Map<Getter, Optional<Method>> getters = new ConcurrentHashMap<>();
@@ -54,11 +59,11 @@ public final class CallWatch implements AutoCloseable {
     public CallWatch(TestCode code, Optional<LoadedAgent> agent) {
         this.agent = agent;
         this.code = code;
-        removalOfSockets = watchCalls(Set.of(ClientHooks.SOCKET_WRITE, ClientHooks.SOCKET_READ), this::noteSocket);
+        removalOfSockets = watchCalls(Set.of(SOCKET_WRITE, SOCKET_READ), this::noteSocket);
     }
 
     private void noteSocket(String method, List<Object> objects) {
-        if (method.equals(ClientHooks.SOCKET_READ)) {
+        if (method.equals(SOCKET_READ)) {
             threads.reads();
         } else {
             LOCAL_PORT.matcher(objects.get(0).toString()).results().forEach(port -> noteWrite(port.group(1), stack()));
