@@ -1,4 +1,5 @@
 package io.embeddedcluster.jms.internal.artemis;
+import java.time.Duration;
 
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import java.nio.file.Path;
@@ -43,8 +44,8 @@ final class ArtemisConfiguration {
 
     private static final int JOURNAL_FILE_BYTES = 1 << 20;
 
-    /** Twice the lease of the lock. An isolated broker must lose the lock first, because it confirms new sends alone once it gives its backup up. */
-    private static final long PARTNER_TIME_TO_LIVE_MILLIS = 4_000;
+/** The node ends a silent connection to the partner much earlier, in cluster time. */
+private static final long PARTNER_TIME_TO_LIVE_MILLIS = Duration.ofDays(1).toMillis();
 
     private static final long PARTNER_PING_MILLIS = 500;
     private static final long PARTNER_CALL_MILLIS = 5_000;

@@ -1,4 +1,5 @@
 package io.embeddedcluster.jms.internal.engine;
+import io.embeddedcluster.jms.internal.pair.SilentPartner;
 
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -24,7 +25,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The node in front of one run of a broker. It passes the connections of clients on while the broker is active, and refuses them otherwise. A client of Artemis would wait half a minute on a connection that the node accepts and resets.
+ * The node in front of one run of a broker. It passes the connections of clients on while the broker is active, and refuses them otherwise.
+ * A client of Artemis would wait half a minute on a connection that the node accepts and resets.
  *
  * <p>Threading: the event loop of the node. The threads of the broker call the methods of {@link BrokerListener}.
  */
@@ -95,7 +97,9 @@ final class BrokerNode implements NodeProgram, BrokerListener {
             return new Refused();
         }
         if (stream.isInternal()) {
-            return JoinedStreams.join(stream, toBroker);
+            JoinedStreams fromPartner = JoinedStreams.join(stream, toBroker);
+SilentPartner.watch(host, fromPartner);
+return fromPartner;
         }
         RelayedConnection client = new RelayedConnection(host, stream, toBroker, term.admit(stream.peer()));
         clients.keySet().removeIf(earlier -> !earlier.isOpen());

@@ -60,8 +60,11 @@ public final class PairMember implements PairLock {
         host.network()
                 .listen(
                         partnerPort,
-                        stream ->
-                                JoinedStreams.join(stream, far -> host.network().connect(partner, far)));
+                        stream -> {
+JoinedStreams near = JoinedStreams.join(stream, far -> host.network().connect(partner, far));
+SilentPartner.watch(host, near.other());
+return near;
+});
         start();
     }
 

@@ -16,6 +16,7 @@ public final class JoinedStreams implements StreamHandler {
     private @Nullable Stream stream;
     private @Nullable JoinedStreams other;
     private final Runnable whenReceived;
+private long receivedBytes;
 
     /** Bytes that the other end has received before this end was open. */
     private ByteBuffer earlyBytes = ByteBuffer.allocate(0);
@@ -64,7 +65,7 @@ public final class JoinedStreams implements StreamHandler {
             public void onBytes(ByteBuffer bytes) {
                 if (joined == null) {
                     joined = join(accepted, connect.apply(bytes));
-                    Objects.requireNonNull(joined.other).earlyBytes = bytes;
+                    joined.other().earlyBytes = bytes;
                 } else {
                     joined.onBytes(bytes);
                 }
@@ -92,7 +93,13 @@ public final class JoinedStreams implements StreamHandler {
         return stream != null && stream.isOpen();
     }
 
-    /** Resets the connection at both ends. */
+    /** {@return how many bytes have arrived at this end} */
+public long receivedBytes() { return receivedBytes; }
+
+/** {@return the other end} */
+public JoinedStreams other() { return Objects.requireNonNull(other); }
+
+/** Resets the connection at both ends. */
     public void reset() {
         if (stream != null) {
             stream.reset();
@@ -118,6 +125,7 @@ public final class JoinedStreams implements StreamHandler {
     @Override
     public void onBytes(ByteBuffer bytes) {
         whenReceived.run();
+receivedBytes += bytes.remaining();
         otherStream().send(bytes);
         if (stream != null && !otherStream().isWritable()) {
             stream.reading(false);
