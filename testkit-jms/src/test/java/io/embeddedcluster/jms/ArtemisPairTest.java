@@ -1,17 +1,15 @@
 package io.embeddedcluster.jms;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CountDownLatch;
-import io.embeddedcluster.internal.fault.ClusterParts;
-import io.embeddedcluster.internal.host.UninterruptibleWait;
-import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.RequestVerdict;
-import io.embeddedcluster.internal.edge.RequestRule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestRule;
+import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -61,36 +61,37 @@ class ArtemisPairTest {
     }
 
     /** The library's own time to live would end in real time, before the lease of the lock. */
-@Test
-@Tag("slow")
-void stallOfTheClusterKeepsTheBackupInSync() {
-    load.awaitProgress();
-    readJournal();
-    CountDownLatch never = new CountDownLatch(1);
-    AtomicBoolean hasStalled = new AtomicBoolean();
-    RequestRule stall = new RequestRule() {
-        @Override
-        public RequestVerdict onRequest(EdgeRequest request) {
-            if (!hasStalled.getAndSet(true)) {
-                assertThat(UninterruptibleWait.on(never, Duration.ofSeconds(9))).isFalse();
+    @Test
+    @Tag("slow")
+    void stallOfTheClusterKeepsTheBackupInSync() {
+        load.awaitProgress();
+        readJournal();
+        CountDownLatch never = new CountDownLatch(1);
+        AtomicBoolean hasStalled = new AtomicBoolean();
+        RequestRule stall = new RequestRule() {
+            @Override
+            public RequestVerdict onRequest(EdgeRequest request) {
+                if (!hasStalled.getAndSet(true)) {
+                    assertThat(UninterruptibleWait.on(never, Duration.ofSeconds(9)))
+                            .isFalse();
+                }
+                return RequestVerdict.PASS;
             }
-            return RequestVerdict.PASS;
-        }
-    };
-    ClusterParts.of(cluster).engine().edges().install("stall", node -> stall);
+        };
+        ClusterParts.of(cluster).engine().edges().install("stall", node -> stall);
 
-    load.awaitProgress();
-    load.awaitProgress();
+        load.awaitProgress();
+        load.awaitProgress();
 
-    assertThat(hasStalled).isTrue();
-    assertThat(readJournal()).doesNotContain("broker-waiting");
-    backupTakesOverFromIsolatedBroker();
-}
+        assertThat(hasStalled).isTrue();
+        assertThat(readJournal()).doesNotContain("broker-waiting");
+        backupTakesOverFromIsolatedBroker();
+    }
 
-@Test
-@Tag("comparison")
-@Timeout(3_600)
-void killsLoseNothing() {
+    @Test
+    @Tag("comparison")
+    @Timeout(3_600)
+    void killsLoseNothing() {
         repeat(former -> {
             former.kill();
             // A broker that returns at once competes with its backup for the lock.

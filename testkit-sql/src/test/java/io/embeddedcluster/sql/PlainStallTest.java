@@ -64,7 +64,9 @@ class PlainStallTest {
                 item -> assertThat(shop.send(new ProducerRecord<>("orders", item)))
                         .succeedsWithin(Duration.ofSeconds(30)));
 
-        assertThat(cluster.records("orders")).extracting(each -> each.valueText().orElseThrow()).containsExactly("fresh", "stale");
+        assertThat(cluster.records("orders"))
+                .extracting(each -> each.valueText().orElseThrow())
+                .containsExactly("fresh", "stale");
     }
 
     private static void overtake(World world, Fault stall, Consumer<String> write) {

@@ -388,7 +388,8 @@ public abstract class SystemContract<C extends RunningCluster> {
                     "restart-server-before",
                     "outage-of-client",
                     "outage-of-answers",
-                    "late-request"));
+                    "late-request",
+                    "lose-request-late"));
         }
         if (hasServers() && cluster.nodes().size() > 1) {
             names.add("restart-server-late");

@@ -84,6 +84,10 @@ public record FaultType(
         HOLDS_TEST,
         /** The calling thread stands still. At a request, only the agent knows this thread. */
         STALLS_THREAD,
+        /** The fault shows something new only if another thread of the application works meanwhile. Otherwise a plan lacks it. */
+        NEEDS_RIVAL,
+        /** The fault comes at the requests to the other members of the world, and at no request to its own system. */
+        AT_OTHER_SYSTEMS,
         /** Only a plan in real time has this fault, because there a longer fault can use up the wait of a test. */
         ONLY_IN_REAL_TIME,
 

@@ -12,6 +12,7 @@ public sealed interface RequestVerdict extends Verdict
                 Verdict.DeliverTwice,
                 Verdict.AnswerWithError,
                 Verdict.Reset,
+                Verdict.LateReset,
                 Verdict.Close {
 
     /** Serves the request normally. */

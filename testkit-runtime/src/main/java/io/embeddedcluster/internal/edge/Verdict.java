@@ -26,6 +26,8 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
 
         void reset();
 
+        void resetLater(Duration time);
+
         void close(String reason);
     }
 
@@ -128,6 +130,14 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         @Override
         public void carryOut(Actions actions) {
             actions.reset();
+        }
+    }
+
+    /** The request is lost as with {@link Drop}, and the client's connection is reset after some time. */
+    record LateReset(Duration time) implements RequestVerdict {
+        @Override
+        public void carryOut(Actions actions) {
+            actions.resetLater(time);
         }
     }
 

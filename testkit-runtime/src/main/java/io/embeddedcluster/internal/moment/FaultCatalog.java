@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import static io.embeddedcluster.internal.catalog.FaultType.Trait.AT_OTHER_SYSTEMS;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_INSTANCE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
@@ -52,8 +53,9 @@ public final class FaultCatalog {
         Stream<FaultType> common = member.systemFaults().hasServers()
                 ? Stream.of(
                                 ofConnections(),
+                                LateRequest.all(moments, member.traffic()),
+                                ofOtherSystems(moments, member),
                                 Stream.of(
-                                        LateRequest.overtaken(moments, member.traffic()),
                                         CutOffClient.faultType(moments, member),
                                         StalledThread.atServer(moments, member.traffic())),
                                 new WorldOutages(moments).ofRequests(member, REQUESTS),
@@ -65,8 +67,23 @@ public final class FaultCatalog {
                                 member.target().commonFaultTypes())
                         .flatMap(some -> some)
                 : ofInstances(REQUESTS, 3, Optional.of(new Verdict.Reset()));
-        return Stream.concat(member.systemFaults().faultTypes().stream(), common)
+        return Stream.concat(
+                        member.systemFaults().faultTypes().stream()
+                                .filter(faultType -> !faultType.has(AT_OTHER_SYSTEMS)),
+                        common)
                 .toList();
+    }
+
+    /** {@return the faults with which the other members give the application up, while it writes to this member or calls this stub} */
+    private static Stream<FaultType> ofOtherSystems(Moments moments, ClusterParts member) {
+        return moments.members().stream()
+                .filter(other -> !other.equals(member))
+                .flatMap(other -> other.systemFaults().faultTypes().stream())
+                .filter(faultType -> faultType.has(AT_OTHER_SYSTEMS))
+                .map(faultType -> faultType
+                        .onlyAt(request -> member.engine().isStub()
+                                || member.traffic().role(request.api()).isWrite())
+                        .with(SPARES_INPUT));
     }
 
     /** {@return the faults at an effect, and at the start of an application} If instances can listen, a second instance would find its port taken. */

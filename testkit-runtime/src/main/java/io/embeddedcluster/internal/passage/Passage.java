@@ -122,6 +122,12 @@ public abstract class Passage {
         }
 
         @Override
+        public void resetLater(Duration time) {
+            stop(true);
+            host.timers().schedule(time, Passage.this::reset);
+        }
+
+        @Override
         public void close(String reason) {
             Passage.this.close(reason);
         }

@@ -100,6 +100,11 @@ public final class TestCode {
         return project.remarks();
     }
 
+    /** {@return for each static field of the test and of its nested classes, the sizes of the collections and latches that it holds at present} */
+    public Map<String, Long> staticSizes() {
+        return StaticFields.sizes(test, this);
+    }
+
     /**
      * Returns whose call a stack shows. The innermost class of the project decides.
      *

@@ -3,7 +3,7 @@
 
 /** A fault belongs to the first family whose pattern matches its name. */
 const FAMILIES = [
-  { title: 'A request or an answer is lost', pattern: /^(lose-(request|answer|message|decision|route)$|close-|reset-|silence|no-answer|end-session)/ },
+  { title: 'A request or an answer is lost', pattern: /^(lose-(request|request-late|answer|message|decision|route)$|close-|reset-|silence|no-answer|end-session)/ },
   { title: 'A request or an answer is late', pattern: /^((very-)?late|slow|stall|lag|block)-/ },
   { title: 'A server refuses', pattern: /^(refuse-|nack|busy-|deadlock|serialization-|read-only|answer-|move-slot)/ },
   { title: 'A server dies or is replaced', pattern: /^(restart-server|lose-|fail-over|cut-off-)/ },

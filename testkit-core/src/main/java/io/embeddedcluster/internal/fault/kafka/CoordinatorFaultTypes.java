@@ -25,6 +25,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     private static final Predicate<String> COMMITS = FaultType.anyOf("OFFSET_COMMIT", "TXN_OFFSET_COMMIT");
     private static final Predicate<String> WORK = FaultType.anyOf("FETCH", FaultType.EFFECT);
 
+    private static final String EXPELLED = "the coordinator expelled the members of the group";
     private static final String OPEN = "an open transaction";
 
     private KafkaGroupFaults group(String id) {
@@ -64,8 +65,15 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                 FaultType.before("expel-member", 2, "the coordinator expelled the member", COMMITS)
                         .does(this::expel)
                         .scheduledAs(ApplicationFault.EXPEL_MEMBER, "a group with a member", this::expelOne),
-                FaultType.after("expel-members", 3, "the coordinator expelled the members of the group", WORK)
+                FaultType.after("expel-members", 3, EXPELLED, WORK)
                         .does(context -> announce(context, () -> expel(context))),
+                FaultType.before(
+                                "expel-members",
+                                5,
+                                EXPELLED,
+                                FaultType.anyOf(FaultType.EFFECT).negate())
+                        .with(FaultType.Trait.AT_OTHER_SYSTEMS, FaultType.Trait.NEEDS_RIVAL)
+                        .does(this::replaceCaller),
                 FaultType.after("add-member", 3, "another member joined the group for a while", WORK)
                         .does(this::visit)
                         .scheduledAs(
@@ -108,6 +116,21 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                 context,
                 groups(context),
                 id -> sender.isEmpty() ? group(id).tryToExpelAll() : group(id).tryToExpel(sender));
+    }
+
+    /** The consumer that waits for another system cannot join again, so the other members take its partitions. */
+    private void replaceCaller(FaultContext context) {
+        List<GroupState> groups = engine.groups().groups().stream()
+                .filter(group -> group.members().size() > 1)
+                .toList();
+        actOnEach(
+                context,
+                groups.stream().map(GroupState::groupId).toList(),
+                id -> group(id).tryToExpelAll());
+        if (!groups.isEmpty()) {
+            new Heartbeats(engine).awaitNews(context, Heartbeats.membersOf(groups));
+            context.awaitTakeover();
+        }
     }
 
     private void visit(FaultContext context) {

@@ -42,11 +42,8 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))));
         if (!hasBrokers) {
-            all.add(FaultType.before(
-                            "expire-sessions",
-                            3,
-                            "the sessions with ephemeral znodes expired",
-                            FaultType.anyOf(FaultType.EFFECT))
+            all.add(FaultType.before("expire-sessions", 3, "the sessions with ephemeral znodes expired", any -> true)
+                    .with(FaultType.Trait.AT_OTHER_SYSTEMS)
                     .does(context -> {
                         List<SessionState> sessions = ensemble.sessions();
                         List<Long> owners = sessions.stream()

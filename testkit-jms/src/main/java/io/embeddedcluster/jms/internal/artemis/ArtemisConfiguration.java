@@ -1,8 +1,8 @@
 package io.embeddedcluster.jms.internal.artemis;
-import java.time.Duration;
 
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -44,8 +44,8 @@ final class ArtemisConfiguration {
 
     private static final int JOURNAL_FILE_BYTES = 1 << 20;
 
-/** The node ends a silent connection to the partner much earlier, in cluster time. */
-private static final long PARTNER_TIME_TO_LIVE_MILLIS = Duration.ofDays(1).toMillis();
+    /** The node ends a silent connection to the partner much earlier, in cluster time. */
+    private static final long PARTNER_TIME_TO_LIVE_MILLIS = Duration.ofDays(1).toMillis();
 
     private static final long PARTNER_PING_MILLIS = 500;
     private static final long PARTNER_CALL_MILLIS = 5_000;

@@ -1,5 +1,4 @@
 package io.embeddedcluster.jms.internal.engine;
-import io.embeddedcluster.jms.internal.pair.SilentPartner;
 
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -16,6 +15,7 @@ import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.check.Term;
 import io.embeddedcluster.jms.internal.library.LibraryBroker;
 import io.embeddedcluster.jms.internal.pair.PairMember;
+import io.embeddedcluster.jms.internal.pair.SilentPartner;
 import io.embeddedcluster.jms.internal.wire.RelayedConnection;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -98,8 +98,8 @@ final class BrokerNode implements NodeProgram, BrokerListener {
         }
         if (stream.isInternal()) {
             JoinedStreams fromPartner = JoinedStreams.join(stream, toBroker);
-SilentPartner.watch(host, fromPartner);
-return fromPartner;
+            SilentPartner.watch(host, fromPartner);
+            return fromPartner;
         }
         RelayedConnection client = new RelayedConnection(host, stream, toBroker, term.admit(stream.peer()));
         clients.keySet().removeIf(earlier -> !earlier.isOpen());

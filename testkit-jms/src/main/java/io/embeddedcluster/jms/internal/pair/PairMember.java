@@ -57,14 +57,12 @@ public final class PairMember implements PairLock {
      * @param partnerPort the program port at which the broker reaches its partner
      */
     public void start(NodeName partner, int partnerPort) {
-        host.network()
-                .listen(
-                        partnerPort,
-                        stream -> {
-JoinedStreams near = JoinedStreams.join(stream, far -> host.network().connect(partner, far));
-SilentPartner.watch(host, near.other());
-return near;
-});
+        host.network().listen(partnerPort, stream -> {
+            JoinedStreams near =
+                    JoinedStreams.join(stream, far -> host.network().connect(partner, far));
+            SilentPartner.watch(host, near.other());
+            return near;
+        });
         start();
     }
 

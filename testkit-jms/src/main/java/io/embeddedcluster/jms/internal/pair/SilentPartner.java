@@ -1,7 +1,8 @@
 package io.embeddedcluster.jms.internal.pair;
-import java.time.Duration;
+
 import io.embeddedcluster.internal.engine.live.JoinedStreams;
 import io.embeddedcluster.internal.host.Host;
+import java.time.Duration;
 
 /**
  * Resets a connection on which the partner has fallen silent. The library would measure this silence in real time, but the lease of the lock runs in

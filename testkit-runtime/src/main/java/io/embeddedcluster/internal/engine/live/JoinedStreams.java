@@ -16,7 +16,7 @@ public final class JoinedStreams implements StreamHandler {
     private @Nullable Stream stream;
     private @Nullable JoinedStreams other;
     private final Runnable whenReceived;
-private long receivedBytes;
+    private long receivedBytes;
 
     /** Bytes that the other end has received before this end was open. */
     private ByteBuffer earlyBytes = ByteBuffer.allocate(0);
@@ -94,12 +94,16 @@ private long receivedBytes;
     }
 
     /** {@return how many bytes have arrived at this end} */
-public long receivedBytes() { return receivedBytes; }
+    public long receivedBytes() {
+        return receivedBytes;
+    }
 
-/** {@return the other end} */
-public JoinedStreams other() { return Objects.requireNonNull(other); }
+    /** {@return the other end} */
+    public JoinedStreams other() {
+        return Objects.requireNonNull(other);
+    }
 
-/** Resets the connection at both ends. */
+    /** Resets the connection at both ends. */
     public void reset() {
         if (stream != null) {
             stream.reset();
@@ -125,7 +129,7 @@ public JoinedStreams other() { return Objects.requireNonNull(other); }
     @Override
     public void onBytes(ByteBuffer bytes) {
         whenReceived.run();
-receivedBytes += bytes.remaining();
+        receivedBytes += bytes.remaining();
         otherStream().send(bytes);
         if (stream != null && !otherStream().isWritable()) {
             stream.reading(false);

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.check.CheckFailedError;
-import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.engine.Causes;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
@@ -110,11 +109,8 @@ public record Find(FailedRun run, Optional<CallLine> line) {
         }
         String held =
                 run.report().wasHeld() ? "\nBefore the test waits for its result, add world.await().isAtRest();\n" : "";
-        String stalled = run.conclusions().times().hits().anyMatch(hit -> hit.has(FaultType.Trait.STALLS_THREAD))
-                ? "\nA plain test can stall only an effect, or a database client without timeouts. For other calls, explore again: this case comes first.\n"
-                : "";
         return run.conclusions().times().hits().anyMatch(Hit::lastsLong)
-                ? run.code() + held + stalled
+                ? run.code() + held
                         + "\nThe exploration has stopped the waits of the test during this fault. A plain test must wait for the time of the fault too.\n"
                 : run.code() + held;
     }

@@ -58,6 +58,7 @@ final class JunitWorkers implements Workers {
     private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
     private Optional<AgentFit> agent = Optional.empty();
     private boolean keepsContext;
+    private volatile boolean usesEachOnce;
     private List<Runnable> lentPorts = List.of();
 
     /** In the runs without faults. */
@@ -223,7 +224,8 @@ final class JunitWorkers implements Workers {
             } else if (executed.outcome().report().isPresent()) {
                 printOutput(order.run(), worker, List.of());
             }
-            isUsable = !executed.isSpoiled() && executed.outcome().leavesWorkerUsable(order.run());
+            isUsable =
+                    !usesEachOnce && !executed.isSpoiled() && executed.outcome().leavesWorkerUsable(order.run());
             return executed.outcome();
         } catch (WorkerLostException lost) {
             printOutput(order.run(), worker, List.of());
@@ -271,7 +273,14 @@ final class JunitWorkers implements Workers {
 
     @Override
     public void keepContexts() {
-        keepsContext = settings.keepsContext();
+        keepsContext = settings.keepsContext() && !usesEachOnce;
+    }
+
+    /** The runs of a test template share the setup of their class on purpose. */
+    @Override
+    public boolean useEachOnce(boolean isOn) {
+        usesEachOnce = isOn && !test.keepsClass();
+        return usesEachOnce == isOn;
     }
 
     @Override
@@ -298,7 +307,10 @@ final class JunitWorkers implements Workers {
 
     @Override
     public boolean differFromOwnJvm() {
-        return (hasLeftFiles && !hasPassedWithoutFiles) || WorkerProperties.differ() || stubs.hasCalls();
+        return (hasLeftFiles && !hasPassedWithoutFiles)
+                || WorkerProperties.differ()
+                || stubs.hasCalls()
+                || usesEachOnce;
     }
 
     @Override

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param adviceOnData what the user must do so that each run has the same data; empty for nothing
  * @param againstSkippedTime why the application needs real time; empty if it does not
  * @param calledMethods through which the test has called its application, while the application wrote
+ * @param staticSizes of the static fields of the test class, before the test method
  */
 public record Baseline(
         MomentCounts counts,
@@ -50,5 +51,6 @@ public record Baseline(
         String adviceOnData,
         String againstSkippedTime,
         Set<String> calledMethods,
+        Map<String, Long> staticSizes,
         long seed)
         implements Serializable {}

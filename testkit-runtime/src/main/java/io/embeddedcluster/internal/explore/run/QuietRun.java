@@ -75,6 +75,7 @@ public final class QuietRun extends Run {
 
     private final boolean isBaseline;
     private transient @Nullable MomentCounter ofSetUp;
+    private Map<String, Long> staticSizes = Map.of();
     private String lastWait = "";
     private long lastWaitBeginNanos;
 
@@ -143,6 +144,10 @@ public final class QuietRun extends Run {
     Execution prepare(Trial trial, RequestCallers callers) {
         MomentCounts countsOfSetUp = ofSetUp == null ? null : ofSetUp.counts();
         endSetUp();
+        staticSizes = callers.code()
+                .filter(any -> isBaseline)
+                .map(TestCode::staticSizes)
+                .orElse(Map.of());
         JoinedWorld world = trial.world();
         MomentCounter counter = MomentCounter.begin(world.moments(), callers);
         StepLog log = StepLog.begin(world.moments());
@@ -271,6 +276,7 @@ public final class QuietRun extends Run {
                 ofMembers(world, RunLimits::adviceOnData).orElse(""),
                 ofMembers(world, RunLimits::againstSkippedTime).orElse(""),
                 calledMethods,
+                staticSizes,
                 world.seed());
     }
 

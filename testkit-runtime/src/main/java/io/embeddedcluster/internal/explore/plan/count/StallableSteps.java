@@ -36,10 +36,11 @@ final class StallableSteps {
         }
     }
 
-    /** {@return false for a stall without a thread, or without a second thread that could overtake it} */
+    /** {@return false for a stall without a thread, and for a fault without a second thread that could overtake the first thread} */
     boolean allow(MomentCounts.Option fault, Occurrence occurrence) {
-        return !fault.traits().contains(FaultType.Trait.STALLS_THREAD)
-                || (threads.filter(CallingThreads::areSeveral).isPresent()
-                        && !Collections.disjoint(steps, occurrence.stepNames()));
+        boolean hasRival = threads.filter(CallingThreads::areSeveral).isPresent();
+        return fault.traits().contains(FaultType.Trait.STALLS_THREAD)
+                ? hasRival && !Collections.disjoint(steps, occurrence.stepNames())
+                : hasRival || !fault.traits().contains(FaultType.Trait.NEEDS_RIVAL);
     }
 }

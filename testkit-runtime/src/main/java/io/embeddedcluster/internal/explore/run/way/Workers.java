@@ -25,13 +25,20 @@ public interface Workers {
     /** Lets later cases share an application context, unless the settings forbid it. */
     void keepContexts();
 
+    /**
+     * Gives each further run a new worker, or ends this.
+     *
+     * @return false if the test cannot have such workers
+     */
+    boolean useEachOnce(boolean isOn);
+
     /** {@return sentences that say why a worker could not skip time or keep a context} */
     List<String> remarks();
 
     /** {@return what the runs so far have changed in databases, and the workers could not undo} */
     List<String> unrestored();
 
-    /** {@return whether a run in the JVM of the test would have other servers, would lack the links of stubs, or would meet the temporary files of the ordinary test} */
+    /** {@return whether a run in the JVM of the test would have other servers, would lack the links of stubs, or would meet the temporary files or the static fields of the ordinary test} */
     boolean differFromOwnJvm();
 
     /** Ends all workers, so that they keep no port and no file. The next run gets a new worker. */

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.explore.run.store.ForeignStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,10 @@ class CalibrationTest {
 
     private final Set<String> failing = new HashSet<>();
     private Outcome passed = Outcomes.passedWithoutFaults("");
+    private Optional<Outcome> inUsedWorker = Optional.empty();
     private boolean differFromOwnJvm;
+    private boolean usesEachOnce;
+    private boolean isWorkerUsed;
 
     private Optional<Calibration.Calibrated> calibrate(Optional<Workers> workers) {
         Runner own = new GivenRunner(OWN);
@@ -88,6 +92,29 @@ class CalibrationTest {
     }
 
     @Test
+    void testThatFailsInAUsedWorkerGetsANewWorkerForEachRun() {
+        inUsedWorker = Optional.of(Outcomes.failed("failed"));
+
+        assertThat(withWorkers().remarks())
+                .singleElement()
+                .asString()
+                .startsWith("Each case needs a new JVM, because the test fails if it runs again");
+        assertThat(usesEachOnce).isTrue();
+    }
+
+    @Test
+    void testThatPassesBesideItsOldDataGetsANewWorkerForEachRun() {
+        passed = Outcomes.passedWith(Map.of("ShopTest.mails", 0L));
+        inUsedWorker = Optional.of(Outcomes.passedWith(Map.of("ShopTest.mails", 3L)));
+
+        assertThat(withWorkers().remarks())
+                .singleElement()
+                .asString()
+                .contains("the static field ShopTest.mails keeps the data of earlier runs");
+        assertThat(usesEachOnce).isTrue();
+    }
+
+    @Test
     void testThatFailsEverywhereHasNoWay() {
         failing.addAll(List.of(SKIPPED, OWN));
 
@@ -105,8 +132,11 @@ class CalibrationTest {
 
         @Override
         public CompletableFuture<Outcome> begin(Run run, long seed) {
+            Outcome usual =
+                    inUsedWorker.filter(any -> isWorkerUsed && !usesEachOnce).orElse(passed);
+            isWorkerUsed = true;
             events.add(place);
-            return CompletableFuture.completedFuture(failing.contains(place) ? Outcomes.failed("failed") : passed);
+            return CompletableFuture.completedFuture(failing.contains(place) ? Outcomes.failed("failed") : usual);
         }
 
         @Override
@@ -146,6 +176,12 @@ class CalibrationTest {
         public void keepContexts() {}
 
         @Override
+        public boolean useEachOnce(boolean isOn) {
+            usesEachOnce = isOn;
+            return true;
+        }
+
+        @Override
         public List<String> remarks() {
             return List.of();
         }
@@ -161,7 +197,9 @@ class CalibrationTest {
         }
 
         @Override
-        public void discard() {}
+        public void discard() {
+            isWorkerUsed = false;
+        }
 
         @Override
         public void keep() {}
