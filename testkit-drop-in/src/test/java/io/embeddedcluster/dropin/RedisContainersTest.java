@@ -44,6 +44,16 @@ class RedisContainersTest {
                 () -> assertThat(valueAfterKill()).isEqualTo("coat"));
     }
 
+    @Test
+    void fileThatTheTestkitAddsHasEachAcknowledgedWrite() throws Throwable {
+        with("embeddedcluster.dropIn.ignore=appendonly", () -> {
+            try (GenericContainer<?> redis = redis()) {
+                redis.start();
+                assertThat(shell(redis, "redis-cli config get appendfsync")).contains("always");
+            }
+        });
+    }
+
     private static String valueAfterKill() throws Exception {
         try (GenericContainer<?> redis = redis()) {
             redis.start();

@@ -55,6 +55,10 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
                 && (Settings.isSwitchOn() || Bridge.undeclaredRun().isPresent());
         if (lacksFile && !isExplored) {
             builder.config(RedisConfigs.APPEND_ONLY, "no").config("save", SAVE_POINTS);
+        } else if ((isExplored || Settings.ignores(RedisConfigs.APPEND_ONLY))
+                && !configs.containsKey(RedisConfigs.APPEND_ONLY)) {
+            // With a sync in each second, even a kill can lose a write that comes during the sync.
+            builder.config("appendfsync", "always");
         }
         configs.forEach((name, value) -> RefusedPartException.attempt(name, () -> builder.config(name, value)));
         RedisServers servers = new RedisServers(builder.start(), port, recipe.image(), slots.equals(ALL_SLOTS));
