@@ -103,6 +103,15 @@ class DataSourcesTest {
                 .containsExactly(Map.of("table orders", List.of("coat", "hat")));
     }
 
+    /** Spring would start without its tables, which production has before the start. */
+    @Test
+    void loginToH2IsNoMoment(World world) {
+        assertThat(JoinedWorld.of(world).links())
+                .filteredOn(link -> ClusterParts.of(link).traffic().startsClient("LOGIN"))
+                .map(link -> link.nodes().get(0).name())
+                .containsExactlyInAnyOrder("db", "datasource-4");
+    }
+
     @Test
     void onlyALocalServerWithoutALinkGetsALink(World world, ApplicationContext context) {
         assertThat(context.getBeansOfType(DriverManagerDataSource.class).values())

@@ -30,9 +30,14 @@ final class SqlAdapter extends SystemAdapter {
     private final ClusterNode node;
 
     SqlAdapter(SqlEngine engine, ClusterNode node) {
-        super("sql." + node.name() + ".address", () -> List.of(node), new SqlTraffic());
+        super("sql." + node.name() + ".address", () -> List.of(node), new SqlTraffic(!isStandIn(engine)));
         this.engine = engine;
         this.node = node;
+    }
+
+    /** Spring creates the tables of H2 only if its first login succeeds. In production, the tables exist before the start. */
+    private static boolean isStandIn(SqlEngine engine) {
+        return engine.isAutomatic() && engine.url().dialect() == Dialect.H2;
     }
 
     @Override

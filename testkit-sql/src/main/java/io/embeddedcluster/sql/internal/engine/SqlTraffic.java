@@ -19,6 +19,13 @@ final class SqlTraffic extends SystemTraffic {
             .map(Verb::name)
             .collect(Collectors.toUnmodifiableSet());
 
+    private final boolean hasLogins;
+
+    /** @param hasLogins whether a login is a moment */
+    SqlTraffic(boolean hasLogins) {
+        this.hasLogins = hasLogins;
+    }
+
     @Override
     public RequestRole role(String api) {
         return WRITES.contains(api)
@@ -28,7 +35,7 @@ final class SqlTraffic extends SystemTraffic {
 
     @Override
     public boolean startsClient(String api) {
-        return api.equals(Verb.LOGIN.name());
+        return hasLogins && api.equals(Verb.LOGIN.name());
     }
 
     @Override
