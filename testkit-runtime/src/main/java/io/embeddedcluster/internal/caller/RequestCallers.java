@@ -203,11 +203,11 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
 
     private Caller look(Occurrence call) {
         List<String> packages = call.member().traffic().libraryPackages();
-        String api = call.request().api();
+        String method = call.member().traffic().clientMethod(call.request().api());
         return isTestInCall(call)
                         || isTestIn(frame -> TestStack.isIn(packages, frame)
                                 && (readsOrFillsDatabase(call)
-                                        || frame.getMethodName().equalsIgnoreCase(api.replace("_", ""))))
+                                        || frame.getMethodName().equalsIgnoreCase(method)))
                 ? Caller.TEST
                 : Caller.UNKNOWN;
     }

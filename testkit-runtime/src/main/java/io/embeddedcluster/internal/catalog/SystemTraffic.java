@@ -87,4 +87,9 @@ public class SystemTraffic {
     public boolean hasBlockingCalls() {
         return false;
     }
+
+    /** {@return the name of the method with which a client makes a request, in any case of letters} */
+    public String clientMethod(String api) {
+        return api.replace("_", "");
+    }
 }

@@ -103,4 +103,12 @@ public final class KafkaTraffic extends SystemTraffic {
     public Set<String> readingHandles() {
         return Set.of("io.embeddedcluster.Cluster.records");
     }
+
+    /** One method of ZooKeeper's client makes several kinds of requests. */
+    @Override
+    public String clientMethod(String api) {
+        return ZNODE_WRITES.contains(api) && api.startsWith("CREATE")
+                ? "create"
+                : super.clientMethod(api.replaceFirst("2$", ""));
+    }
 }
