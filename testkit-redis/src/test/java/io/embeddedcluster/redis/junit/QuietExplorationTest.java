@@ -37,7 +37,11 @@ class QuietExplorationTest {
         } finally {
             System.setOut(console);
         }
-        return printed.toString(StandardCharsets.UTF_8).lines().toList();
+        // The number of the lines of progress depends on the machine.
+        return printed.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.matches("Preparing .*|Exploring \\S+: \\d+ of .*"))
+                .toList();
     }
 
     @Test

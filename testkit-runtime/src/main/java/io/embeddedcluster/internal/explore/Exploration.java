@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  *
  * @param own executes the runs whose failures the user sees, in real time
  * @param workers execute the other runs, if the test passes there
- * @param progress gets one line when the search begins, one line for each find, and one line if the test has stores that the testkit has not created
+ * @param progress gets the {@link ProgressLines} from another thread, one line when the search begins, one line for each find, and one line if the test has stores that the testkit has not created
  */
 public record Exploration(
         ExplorationSpec spec,
@@ -62,17 +62,18 @@ public record Exploration(
     private Optional<Explored> run(String title) {
         long beginNanos = System.nanoTime();
         Runs runs = new Runs(own, spec.seed());
-        try {
+        try (ProgressLines lines = new ProgressLines(spec.test(), ProgressLines.interval(System.getenv()), progress)) {
             return new Calibration(new Way.Jvms(runs, own, workers, spec.endsAtFirstFind()), spec.parallelism(), title)
                     .run()
                     .map(calibrated ->
-                            explore(calibrated, runs, () -> Duration.ofNanos(System.nanoTime() - beginNanos)));
+                            explore(calibrated, runs, lines, () -> Duration.ofNanos(System.nanoTime() - beginNanos)));
         } finally {
             workers.ifPresent(Workers::discard);
         }
     }
 
-    private Explored explore(Calibration.Calibrated calibrated, Runs runs, Supplier<Duration> clock) {
+    private Explored explore(
+            Calibration.Calibrated calibrated, Runs runs, ProgressLines lines, Supplier<Duration> clock) {
         Way way = calibrated.way();
         Optional<String> warning = calibrated.stores().warning();
         Plan whole = Plan.of(calibrated.baselines(), spec.except(), way.timing());
@@ -91,7 +92,7 @@ public record Exploration(
         Album album = new Album(calibrated.second().page());
         SearchParts parts =
                 new SearchParts(spec, suite, way, runs, baselines, way.searchTime(limit, clock), album, progress);
-        Map<Case, JudgedCase> results = new Search(parts, agenda).run();
+        Map<Case, JudgedCase> results = new Search(parts, agenda, lines).run();
 
         return new SummingUp(calibrated, selection, agenda, parts, earlier).of(results);
     }

@@ -19,12 +19,14 @@ import java.util.concurrent.CompletableFuture;
 final class Search {
     private final SearchParts parts;
     private final Agenda agenda;
+    private final ProgressLines lines;
     private final List<CaseStory> open = new ArrayList<>();
     private final Map<Case, JudgedCase> results = new LinkedHashMap<>();
     private boolean isStopped;
 
-    Search(SearchParts parts, Agenda agenda) {
+    Search(SearchParts parts, Agenda agenda, ProgressLines lines) {
         this.parts = parts;
+        this.lines = lines;
         this.agenda = agenda;
     }
 
@@ -62,8 +64,12 @@ final class Search {
     }
 
     private void endNextCase() {
+        lines.searches(counts(0), parts.time().left());
         CaseStory story = takeNextOpen();
         Case planned = story.begun().planned();
+        if (!parts.runs().await(story.firstRun()).hasPassed()) {
+            lines.confirms(counts(1), planned.name());
+        }
         JudgedCase end = story.end(isStopped);
         Result result = end.result();
         agenda.learn(planned, result, parts.runs().await(story.firstRun()).runReport());
@@ -74,6 +80,16 @@ final class Search {
         }
         isStopped |=
                 result == Unjudged.NOT_TRIED || (result.isFind() && parts.spec().endsAtFirstFind());
+    }
+
+    /** @param endingCount the cases that are neither open nor done */
+    private ProgressLines.Counts counts(int endingCount) {
+        return new ProgressLines.Counts(
+                results.size(),
+                results.size() + endingCount + open.size() + agenda.plannedCount(),
+                results.values().stream()
+                        .filter(ended -> ended.result().isFind())
+                        .count());
     }
 
     /** Of several cases that show one bug, the report has the first case of the plan, whichever worker was faster. */

@@ -11,9 +11,13 @@ public final class BuildConsole {
 
     /** Prints one line. */
     public static void print(String line) {
-        (System.getProperty("org.gradle.test.worker") == null
-                        ? System.out
-                        : new PrintStream(new FileOutputStream(FileDescriptor.err), true))
-                .println(line);
+        stream().println(line);
+    }
+
+    /** {@return the console} It stays the same if a run replaces {@link System#out} later. */
+    public static PrintStream stream() {
+        return System.getProperty("org.gradle.test.worker") == null
+                ? System.out
+                : new PrintStream(new FileOutputStream(FileDescriptor.err), true);
     }
 }

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.explore.summary.Explored;
 import io.embeddedcluster.internal.explore.summary.ResultFiles;
 import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.junit.FailureFile;
+import io.embeddedcluster.internal.jvm.BuildConsole;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -91,7 +92,7 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
                                 : Optional.empty(),
                         earlier(),
                         place,
-                        System.out::println)
+                        BuildConsole.stream()::println)
                 .run();
     }
 

@@ -51,6 +51,11 @@ public final class SearchTime {
         return clock.get();
     }
 
+    /** {@return the time in which further cases may begin; negative if it is over} */
+    public Duration left() {
+        return limit.minus(elapsed());
+    }
+
     /** {@return whether no further case may begin} */
     public boolean isOver() {
         return elapsed().compareTo(limit) >= 0;

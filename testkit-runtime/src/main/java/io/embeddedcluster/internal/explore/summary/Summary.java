@@ -224,6 +224,11 @@ public record Summary(
         return rows.stream().map(Row::result).filter(isCounted).count();
     }
 
+    /** {@return the name of a test without its package} */
+    public static String withoutPackage(String test) {
+        return test.replaceFirst("^([a-z_]\\w*\\.)+(?=[A-Z])", "");
+    }
+
     /** {@return a count with its noun} */
     public static String number(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");

@@ -143,7 +143,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     /** {@return the name of a test without its package} */
     static String name(Summary summary) {
-        return summary.test().replaceFirst("^([a-z_]\\w*\\.)+(?=[A-Z])", "")
+        return Summary.withoutPackage(summary.test())
                 + (summary.shard().equals(Shard.WHOLE) ? "" : ", shard " + summary.shard());
     }
 
