@@ -1,23 +1,86 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A record below the high watermark, read from the log of the leader and not by a consumer.
  *
- * <p>The arrays are shared with the log. Do not write to them.
+ * <p>It has all parts of a {@code ConsumerRecord}, except the delivery count, which belongs to a share group.
+ *
+ * <p>Threading: any thread. Do not write to the arrays.
  */
 public final class CommittedRecord {
+
+    /** Says whose clock has given the timestamp of a record. */
+    public enum TimestampType {
+        /** The producer has chosen the timestamp. */
+        CREATE_TIME,
+        /** The leader has replaced the timestamp, because the topic has {@code message.timestamp.type=LogAppendTime}. */
+        LOG_APPEND_TIME
+    }
+
+    /** A header of a record. Several headers of a record can have the same key. */
+    public static final class Header {
+
+        private final String key;
+        private final byte @Nullable [] value;
+
+        private Header(StoredRecord.Header stored) {
+            key = stored.key();
+            value = bytes(stored.value());
+        }
+
+        /** {@return the name of the header} */
+        public String key() {
+            return key;
+        }
+
+        /** {@return the bytes of the value; empty if the header has no value} */
+        public Optional<byte[]> value() {
+            return Optional.ofNullable(value);
+        }
+
+        /** {@return the value as UTF-8 text; empty if the header has no value} */
+        public Optional<String> valueText() {
+            return value().map(CommittedRecord::text);
+        }
+
+        @Override
+        public String toString() {
+            return key + "=" + valueText().orElse("null");
+        }
+    }
 
     private final String topic;
     private final int partition;
     private final long offset;
     private final long timestampMillis;
+    private final TimestampType timestampType;
+    private final int leaderEpoch;
     private final long producerId;
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
+    private final List<Header> headers;
+
+    CommittedRecord(String topic, int partition, StoredRecord stored) {
+        this.topic = topic;
+        this.partition = partition;
+        offset = stored.offset();
+        timestampMillis = stored.timestampMillis();
+        timestampType = stored.hasLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
+        leaderEpoch = stored.leaderEpoch();
+        producerId = stored.producerId();
+        key = bytes(stored.key());
+        value = bytes(stored.value());
+        headers = stored.headers().stream().map(Header::new).toList();
+    }
 
     /** Use {@link Cluster#records} to read records. */
     public CommittedRecord(
@@ -35,6 +98,9 @@ public final class CommittedRecord {
         this.producerId = producerId;
         this.key = key;
         this.value = value;
+        timestampType = TimestampType.CREATE_TIME;
+        leaderEpoch = -1;
+        headers = List.of();
     }
 
     /** Creates a record from a producer that is not idempotent. */
@@ -68,6 +134,16 @@ public final class CommittedRecord {
         return timestampMillis;
     }
 
+    /** {@return whose clock has given the timestamp} */
+    public TimestampType timestampType() {
+        return timestampType;
+    }
+
+    /** {@return the epoch of the leader that has appended the record; empty if it is unknown} */
+    public OptionalInt leaderEpoch() {
+        return leaderEpoch < 0 ? OptionalInt.empty() : OptionalInt.of(leaderEpoch);
+    }
+
     /** {@return the bytes of the key; empty if the record has no key} */
     public Optional<byte[]> key() {
         return Optional.ofNullable(key);
@@ -80,12 +156,38 @@ public final class CommittedRecord {
 
     /** {@return the key as UTF-8 text; empty if the record has no key} */
     public Optional<String> keyText() {
-        return key().map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        return key().map(CommittedRecord::text);
     }
 
     /** {@return the value as UTF-8 text; empty if the record has no value} */
     public Optional<String> valueText() {
-        return value().map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        return value().map(CommittedRecord::text);
+    }
+
+    /** {@return the length of the key in bytes; -1 if the record has no key, as in a {@code ConsumerRecord}} */
+    public int serializedKeySize() {
+        return key == null ? -1 : key.length;
+    }
+
+    /** {@return the length of the value in bytes; -1 if the record has no value, as in a {@code ConsumerRecord}} */
+    public int serializedValueSize() {
+        return value == null ? -1 : value.length;
+    }
+
+    /** {@return all headers, in the order in which the producer has added them} */
+    public List<Header> headers() {
+        return headers;
+    }
+
+    /** {@return the last header with this key; empty if the record has no such header} */
+    public Optional<Header> lastHeader(String key) {
+        Objects.requireNonNull(key, "key");
+        return headers.stream().filter(header -> header.key().equals(key)).reduce((earlier, later) -> later);
+    }
+
+    /** {@return the value of the last header with this key, as UTF-8 text; empty if there is no such header, or if it has no value} */
+    public Optional<String> headerText(String key) {
+        return lastHeader(key).flatMap(Header::valueText);
     }
 
     /** Also shows the id of an idempotent producer, to find out which producer wrote a record twice. */
@@ -93,5 +195,18 @@ public final class CommittedRecord {
     public String toString() {
         return topic + "-" + partition + "@" + offset + " " + keyText().orElse("null") + "="
                 + valueText().orElse("null") + (producerId < 0 ? "" : " producer=" + producerId);
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
+        if (buffer == null) {
+            return null;
+        }
+        byte[] copy = new byte[buffer.remaining()];
+        buffer.duplicate().get(copy);
+        return copy;
     }
 }

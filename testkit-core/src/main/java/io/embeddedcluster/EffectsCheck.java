@@ -68,7 +68,7 @@ public final class EffectsCheck<T> {
                 cluster,
                 engine,
                 list,
-                Optional.of((topic, partition, record) -> effectOf.apply(TopicViews.committed(topic, partition, record))
+                Optional.of((topic, partition, record) -> effectOf.apply(new CommittedRecord(topic, partition, record))
                         .map(ReportedEffect::textOf)),
                 markAsUsed);
     }

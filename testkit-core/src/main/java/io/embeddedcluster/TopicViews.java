@@ -4,8 +4,6 @@ import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +12,6 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the engine's answers about topics into the public types. Threading: any thread but an event loop. */
 final class TopicViews {
@@ -127,25 +124,5 @@ final class TopicViews {
 
     KafkaEngine engine() {
         return engine;
-    }
-
-    static CommittedRecord committed(String topic, int partition, StoredRecord record) {
-        return new CommittedRecord(
-                topic,
-                partition,
-                record.offset(),
-                record.timestampMillis(),
-                record.producerId(),
-                bytes(record.key()),
-                bytes(record.value()));
-    }
-
-    private static byte @Nullable [] bytes(@Nullable ByteBuffer buffer) {
-        if (buffer == null) {
-            return null;
-        }
-        byte[] copy = new byte[buffer.remaining()];
-        buffer.duplicate().get(copy);
-        return copy;
     }
 }

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 record ClientReplicas(Map<String, String> settings) implements Replicas {
 
     private static final int UNKNOWN_PRODUCER = -1;
+    private static final int UNKNOWN_EPOCH = -1;
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
@@ -112,9 +115,14 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
         return new StoredRecord(
                 record.offset(),
                 record.timestamp(),
+                record.timestampType() == TimestampType.LOG_APPEND_TIME,
+                record.leaderEpoch().orElse(UNKNOWN_EPOCH),
                 UNKNOWN_PRODUCER,
                 buffer(record.key()),
                 buffer(record.value()),
+                Arrays.stream(record.headers().toArray())
+                        .map(header -> new StoredRecord.Header(header.key(), buffer(header.value())))
+                        .toList(),
                 record.offset() < stableEnd ? ifStable : Visibility.UNSTABLE);
     }
 

@@ -81,7 +81,7 @@ final class DeletedRecords {
         long offset = write.offset();
         for (LogRecord record : write.batch().records()) {
             Place place = new Place(write.partition(), offset++);
-            names.of(write.partition(), write.batch().producer().id(), record)
+            names.of(write, record)
                     .ifPresent(name -> replaced.computeIfAbsent(name, first -> new HashSet<>())
                             .add(place));
         }
@@ -104,7 +104,7 @@ final class DeletedRecords {
                     log.filter(present -> present.mayBeCompacted(write.offset()))
                             .isPresent(),
                     log.isEmpty());
-            names.of(write.partition(), write.batch().producer().id(), record)
+            names.of(write, record)
                     .ifPresent(name -> byName.computeIfAbsent(name, first -> new ArrayList<>(1))
                             .add(deleted));
         }

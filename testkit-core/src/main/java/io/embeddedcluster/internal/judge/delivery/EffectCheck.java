@@ -349,8 +349,7 @@ public final class EffectCheck {
                                     + ", which may lack their effects: " + loss));
         }
         sent.stream()
-                .flatMap(record ->
-                        names.of(attempt.partition(), attempt.batch().producer().id(), record).stream())
+                .flatMap(record -> names.of(attempt, record).stream())
                 .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
                 .forEach(name -> findings.broken(
                         FindingKind.MISSING_EFFECT,

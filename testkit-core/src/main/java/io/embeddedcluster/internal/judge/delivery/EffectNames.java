@@ -1,12 +1,16 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import static io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility.VISIBLE;
+
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
+import io.embeddedcluster.internal.judge.operation.Produced;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.kafka.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -75,7 +79,7 @@ final class EffectNames {
             if (log.fate(index) != BatchFate.MARKER) {
                 RecordBatch batch = log.batch(index);
                 batch.records()
-                        .forEach(record -> of(log.partition(), batch.producerId(), record)
+                        .forEach(record -> of(log.partition(), batch, record)
                                 .ifPresent(name -> action.accept(
                                         name,
                                         new InputRecord(
@@ -88,17 +92,21 @@ final class EffectNames {
         }
     }
 
-    /** {@return the name of a record's effect; empty if the record should have no effect} */
-    Optional<String> of(PartitionId partition, long producerId, LogRecord record) {
-        return naming.effectOf(
-                partition.topic(),
-                partition.partition(),
-                new StoredRecord(
-                        record.offset(),
-                        record.timestamp(),
-                        producerId,
-                        record.key(),
-                        record.value(),
-                        StoredRecord.Visibility.VISIBLE));
+    private Optional<String> of(PartitionId partition, RecordBatch batch, LogRecord record) {
+        return of(
+                partition,
+                StoredRecord.of(record, batch.timestampType(), batch.leaderEpoch(), batch.producerId(), VISIBLE));
+    }
+
+    /** {@return the name of the effect of a record as its producer has sent it; empty if the record should have no effect} */
+    Optional<String> of(Produced write, LogRecord record) {
+        long producerId = write.batch().producer().id();
+        return of(
+                write.partition(),
+                StoredRecord.of(record, TimestampType.CREATE_TIME, write.leaderEpoch(), producerId, VISIBLE));
+    }
+
+    private Optional<String> of(PartitionId partition, StoredRecord record) {
+        return naming.effectOf(partition.topic(), partition.partition(), record);
     }
 }

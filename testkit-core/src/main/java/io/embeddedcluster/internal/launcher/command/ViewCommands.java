@@ -76,6 +76,16 @@ final class ViewCommands {
         parts.put("timestampMillis", each.timestampMillis());
         parts.put("key", each.key());
         parts.put("value", each.value());
+        parts.put("headers", each.headers().stream().map(ViewCommands::parts).toList());
+        parts.put("timestampType", each.timestampType());
+        parts.put("leaderEpoch", each.leaderEpoch());
+        return parts;
+    }
+
+    private static Map<String, Object> parts(CommittedRecord.Header header) {
+        Map<String, Object> parts = new LinkedHashMap<>();
+        parts.put("key", header.key());
+        parts.put("value", header.value());
         return parts;
     }
 }

@@ -152,7 +152,9 @@ class ClusterCommandsTest {
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(cluster.clientProperties(), new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>("binary", 0, 17L, "é".getBytes(UTF_8), new byte[] {(byte) 0xff}));
-            producer.send(new ProducerRecord<>("binary", 0, 18L, null, new byte[0]));
+            ProducerRecord<byte[], byte[]> second = new ProducerRecord<>("binary", 0, 18L, null, new byte[0]);
+            second.headers().add("reason", "late".getBytes(UTF_8));
+            producer.send(second);
         }
 
         assertThat(json("records coats").getAsJsonArray())
@@ -162,8 +164,10 @@ class ClusterCommandsTest {
                                 .isEqualTo("{\"size\":  \"XL\"}"));
         assertThat(answer("records binary"))
                 .isEqualTo(
-                        "ok [{\"partition\":0,\"offset\":0,\"timestampMillis\":17,\"key\":\"é\",\"value\":{\"base64\":\"/w==\"}},"
-                                + "{\"partition\":0,\"offset\":1,\"timestampMillis\":18,\"key\":null,\"value\":\"\"}]");
+                        "ok [{\"partition\":0,\"offset\":0,\"timestampMillis\":17,\"key\":\"é\",\"value\":{\"base64\":\"/w==\"},"
+                                + "\"headers\":[],\"timestampType\":\"CREATE_TIME\",\"leaderEpoch\":0},"
+                                + "{\"partition\":0,\"offset\":1,\"timestampMillis\":18,\"key\":null,\"value\":\"\","
+                                + "\"headers\":[{\"key\":\"reason\",\"value\":\"late\"}],\"timestampType\":\"CREATE_TIME\",\"leaderEpoch\":0}]");
     }
 
     @Test

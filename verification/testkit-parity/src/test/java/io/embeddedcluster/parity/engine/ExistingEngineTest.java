@@ -131,8 +131,11 @@ class ExistingEngineTest {
         try (Cluster cluster = existing(PASSWORD).topic("orders", 2).start()) {
             try (KafkaProducer<String, String> producer =
                     new KafkaProducer<>(cluster.clientProperties(), new StringSerializer(), new StringSerializer())) {
-                producer.send(new ProducerRecord<>("orders", 1, null, "a coat")).get();
+                ProducerRecord<String, String> order = new ProducerRecord<>("orders", 1, null, "a coat");
+                order.headers().add("size", new byte[] {'L'});
+                producer.send(order).get();
             }
+            assertThat(cluster.records("orders").get(0).headerText("size")).contains("L");
             assertThat(cluster.records("orders"))
                     .extracting(CommittedRecord::valueText)
                     .containsExactly(Optional.of("a coat"));
