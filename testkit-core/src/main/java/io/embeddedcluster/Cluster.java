@@ -38,7 +38,6 @@ public final class Cluster implements RunningCluster {
     private final GroupViews groups;
     private final TransactionViews transactions;
     private final ClusterNodes nodes;
-
     private final KafkaFaults faults;
 
     Cluster(KafkaEngine engine) {
@@ -122,11 +121,7 @@ public final class Cluster implements RunningCluster {
         return engine.quorumTakesTls();
     }
 
-    /**
-     * Returns the certificate that clients must trust to use TLS.
-     *
-     * @throws IllegalStateException if no node takes TLS
-     */
+    /** {@return the certificate that clients must trust to use TLS} Throws an {@link IllegalStateException} if no node takes TLS. */
     public TrustStore trustStore() {
         return TrustStore.of(engine);
     }
@@ -176,12 +171,7 @@ public final class Cluster implements RunningCluster {
         return nodes.addBroker(this::describe);
     }
 
-    /**
-     * Returns one broker.
-     *
-     * @param id the node id; by default, the ids begin at 1
-     * @throws IllegalArgumentException if there is no such broker
-     */
+    /** {@return the broker with this id, by default from 1} Throws an {@link IllegalArgumentException} if there is no such broker. */
     public Broker broker(int id) {
         return ClusterNodes.one("broker", brokers(), id);
     }
@@ -205,12 +195,7 @@ public final class Cluster implements RunningCluster {
         return nodes.addQuorumNode(this::describe);
     }
 
-    /**
-     * Returns one quorum node.
-     *
-     * @param id the node id, from 1
-     * @throws IllegalArgumentException if there is no such quorum node
-     */
+    /** {@return the quorum node with this id, from 1} Throws an {@link IllegalArgumentException} if there is no such node. */
     public QuorumNode quorumNode(int id) {
         return ClusterNodes.one("quorum node", quorum(), id);
     }
@@ -252,10 +237,7 @@ public final class Cluster implements RunningCluster {
      * @return an empty list if no quorum node answers
      */
     public List<Session> sessions() {
-        engine.requireOpen(KafkaCapability.SESSIONS, "a list of sessions");
-        return engine.ensemble().sessions().stream()
-                .map(state -> new Session(this, engine, state))
-                .toList();
+        return Session.all(this, engine);
     }
 
     /**
@@ -314,10 +296,7 @@ public final class Cluster implements RunningCluster {
      * @throws TestkitException if no broker answers
      */
     public TopicView topic(String name) {
-        KafkaFaults.requireBrokers(engine);
-        engine.requireOpen(KafkaCapability.METADATA, "topic " + name);
-        return topics.ifAnswered(name)
-                .orElseThrow(() -> failure("no broker answers, so it is unknown whether there is a topic " + name));
+        return topics.one(name);
     }
 
     TopicViews topicViews() {
@@ -330,11 +309,7 @@ public final class Cluster implements RunningCluster {
         return topics.all();
     }
 
-    /**
-     * Returns the current state of a group of consumers.
-     *
-     * @throws TestkitException if there is no such group, or no broker coordinates it now
-     */
+    /** {@return the current state of a group of consumers} Throws a {@link TestkitException} if no broker coordinates such a group now. */
     public GroupView group(String id) {
         return groups.one(id);
     }

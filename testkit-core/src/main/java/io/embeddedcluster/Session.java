@@ -41,6 +41,13 @@ public final class Session {
         this.timeout = state.timeout();
     }
 
+    static List<Session> all(Cluster cluster, KafkaEngine engine) {
+        engine.requireOpen(KafkaCapability.SESSIONS, "a list of sessions");
+        return engine.ensemble().sessions().stream()
+                .map(state -> new Session(cluster, engine, state))
+                .toList();
+    }
+
     static Session withId(Cluster cluster, KafkaEngine engine, long id) {
         return engine.ensemble()
                 .session(id)

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
+import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,15 @@ final class TopicViews {
         engine.require(KafkaCapability.METADATA, "topic " + name);
         Map<Integer, SortedMap<Integer, ReplicaPosition>> positions = positions(name);
         return Optional.ofNullable(known().get(name)).map(topic -> view(topic, positions));
+    }
+
+    /** As {@link Cluster#topic}. */
+    TopicView one(String name) {
+        KafkaFaults.requireBrokers(engine);
+        engine.requireOpen(KafkaCapability.METADATA, "topic " + name);
+        return ifAnswered(name)
+                .orElseThrow(
+                        () -> cluster.failure("no broker answers, so it is unknown whether there is a topic " + name));
     }
 
     /**
