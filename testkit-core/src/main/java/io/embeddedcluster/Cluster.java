@@ -434,10 +434,12 @@ public final class Cluster implements RunningCluster {
     }
 
     /**
-     * The older form of {@link io.embeddedcluster.world.World#effects}.
+     * Returns a list of effects, for Kafka alone.
      *
+     * @deprecated Use {@link io.embeddedcluster.world.World#effects}, which serves all systems. This method keeps working.
      * @hidden
      */
+    @Deprecated
     public <T> Effects<T> effects(String name) {
         KafkaFaults.requireBrokers(engine);
         return new Effects<>(this, engine, name);

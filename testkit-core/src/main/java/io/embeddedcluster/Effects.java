@@ -4,9 +4,7 @@ import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.util.Optional;
 
 /**
- * The older form of {@link io.embeddedcluster.world.Effects}, for Kafka alone. {@link io.embeddedcluster.world.World#effects} returns the same lists for all systems.
- *
- * <p>What an application has done with its records: it has shipped orders, sent bills, or written rows. The application or a stub of its
+ * Lists what an application has done with its records: it has shipped orders, sent bills, or written rows. The application or a stub of its
  * surroundings reports each effect, and the test compares the effects with the records of a topic.
  *
  * <p>Effects are a part of the cluster's history, and last as long as the cluster. Lists with the same name are the same list, also if the
@@ -15,8 +13,11 @@ import java.util.Optional;
  * <p>Threading: any thread, several at a time.
  *
  * @param <T> names a record; the check compares the results of {@code toString()}, or the contents of arrays
+ * @deprecated Use {@link io.embeddedcluster.world.Effects}, which {@link io.embeddedcluster.world.World#effects} returns for all systems.
+ *     This class keeps working.
  * @hidden
  */
+@Deprecated
 public final class Effects<T> {
 
     private final Cluster cluster;

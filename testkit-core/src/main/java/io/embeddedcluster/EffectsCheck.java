@@ -19,9 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The older form of {@link io.embeddedcluster.world.EffectsCheck}, for Kafka alone.
- *
- * <p>Compares {@link Effects} with the records of topics. A check looks at the present state, and does not wait for the application.
+ * Compares {@link Effects} with the records of topics. A check looks at the present state, and does not wait for the application.
  *
  * <p>A record that was sent again after an error must still have only one effect. Equal records that one producer has sent separately need one
  * effect each. With {@link #namedBy}, all records with one name count as one. Records of aborted transactions must have no effect. A record that
@@ -34,8 +32,10 @@ import java.util.stream.Stream;
  * <p>Threading: any thread.
  *
  * @param <T> the type of the effects
+ * @deprecated Use {@link io.embeddedcluster.world.EffectsCheck}, which serves all systems. This class keeps working.
  * @hidden
  */
+@Deprecated
 public final class EffectsCheck<T> {
 
     private final Cluster cluster;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A check of effects passes no wrong application, and fails no correct application. */
 @Timeout(60)
+@SuppressWarnings("deprecation") // the older form of effects must keep working
 class EffectVerdictsTest {
 
     private static final List<String> ORDERS = List.of("order-1", "order-2", "order-3");

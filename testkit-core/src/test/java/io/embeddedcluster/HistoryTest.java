@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brokers record what Kafka's own clients do. */
 @Timeout(120)
+@SuppressWarnings("deprecation") // the older form of effects must keep working
 class HistoryTest {
 
     private static final Duration POLL = Duration.ofMillis(50);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** A history that does not fit into the heap gives no result, and takes no JVM down. */
 @Tag("comparison")
+@SuppressWarnings("deprecation") // the older form of effects must keep working
 class LargeHistoryTest {
 
     @Test

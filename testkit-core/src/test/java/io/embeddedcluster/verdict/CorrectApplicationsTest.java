@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Timeout(120)
+@SuppressWarnings("deprecation") // the older form of effects must keep working
 class CorrectApplicationsTest {
 
     private static final long SEED = Long.getLong("styles.seed", 1);

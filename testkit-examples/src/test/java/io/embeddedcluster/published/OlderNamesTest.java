@@ -84,10 +84,16 @@ class OlderNamesTest {
                 .allSatisfy(path -> assertThat(SOURCES.get(path)).containsPattern("\\* @hidden\\R \\*/"));
     }
 
-    /** A warning would break a build with {@code -Werror}. */
+    /** An IDE offers both types of one name. No other name is deprecated, because a warning breaks a build with {@code -Werror}. */
     @Test
-    void noNameIsDeprecated() {
-        assertThat(api(Pattern.compile("@[Dd]eprecated").asPredicate())).isEmpty();
+    void onlyTypesWhoseNameExistsTwiceAreDeprecated() {
+        assertThat(api(Pattern.compile("\n@Deprecated\\R").asPredicate()))
+                .containsExactly(
+                        "../testkit-core/src/main/java/io/embeddedcluster/Effects.java",
+                        "../testkit-core/src/main/java/io/embeddedcluster/EffectsCheck.java",
+                        "../testkit-junit5/src/main/java/io/embeddedcluster/junit5/ChaosTest.java")
+                .allSatisfy(path -> assertThat(SOURCES.get(path))
+                        .containsPattern("@deprecated \\w+ \\{@link io\\.embeddedcluster\\.world\\."));
     }
 
     @Test

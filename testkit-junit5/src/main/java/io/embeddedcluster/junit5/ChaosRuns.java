@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs a {@link ChaosTest}. */
+@SuppressWarnings("deprecation") // this class keeps the older name working
 final class ChaosRuns extends ChaosTemplate {
 
     @Override

@@ -11,10 +11,13 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The older name of {@link io.embeddedcluster.world.junit.ChaosTest}, which has the same attributes.
+ * Runs a test several times under random faults.
  *
+ * @deprecated Import {@link io.embeddedcluster.world.junit.ChaosTest}, which has the same attributes. It also puts the findings of
+ *     the history before the exception of a failed run. This annotation keeps working.
  * @hidden
  */
+@Deprecated
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Under the faults that reach it, a wrong application fails, and its corrected twin passes. */
 @Timeout(120)
 @Tag("slow")
+@SuppressWarnings("deprecation") // only the older ChaosTest keeps the type of each exception
 class ApplicationFaultsTest {
 
     /** The test cases run once as a wrong application, and once as its twin. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.world.junit.ChaosTest;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.management.ManagementFactory;

@@ -16,6 +16,7 @@ import org.junit.platform.testkit.engine.Event;
 
 /** A chaos test runs several times under faults, and says how to repeat a run that failed. */
 @Tag("versions")
+@SuppressWarnings("deprecation") // the older name must keep working
 class ChaosTestTest {
 
     private static final AtomicInteger RUNS = new AtomicInteger();

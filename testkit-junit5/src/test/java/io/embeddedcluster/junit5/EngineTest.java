@@ -8,6 +8,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
 import io.embeddedcluster.world.Storm;
+import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.Map;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooKeeper;

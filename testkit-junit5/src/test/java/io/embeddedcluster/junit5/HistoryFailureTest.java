@@ -22,6 +22,7 @@ import org.opentest4j.AssertionFailedError;
 
 /** With a history, the failure of a test begins with its cause. */
 @Tag("portable")
+@SuppressWarnings("deprecation") // the older form of effects must keep working
 class HistoryFailureTest {
 
     private static final String FINDING = "producer shop sent \"a coat\" to orders-0 twice";

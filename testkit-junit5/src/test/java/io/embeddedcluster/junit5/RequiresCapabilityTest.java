@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
+import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;

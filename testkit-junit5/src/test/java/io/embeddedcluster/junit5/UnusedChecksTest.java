@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** {@code shipped.check();} looks like {@code cluster.check();}, but checks nothing. */
+@SuppressWarnings("deprecation") // the older form of effects must keep working
 class UnusedChecksTest {
 
     @Test
