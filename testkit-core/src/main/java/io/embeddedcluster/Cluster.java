@@ -10,7 +10,9 @@ import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
+import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Properties;
@@ -229,6 +231,16 @@ public final class Cluster implements RunningCluster {
      */
     public QuorumNode quorumLeader() {
         return nodes.quorumLeader();
+    }
+
+    /** {@return the quorum nodes, for a failover} Throws an {@link IllegalStateException} if the quorum is outside of this cluster. */
+    public ReplicaSet quorumReplicaSet() {
+        return new ReplicaSetHandle(this, nodes.quorumState());
+    }
+
+    /** {@return the replicas of a partition, for a failover} Throws an {@link IllegalArgumentException} if there is no such partition. */
+    public ReplicaSet replicaSet(String topic, int partition) {
+        return new ReplicaSetHandle(this, topics.replicaState(topic, partition));
     }
 
     /**

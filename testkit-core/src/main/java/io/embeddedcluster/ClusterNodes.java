@@ -1,9 +1,12 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.ReplicaState;
+import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
@@ -59,14 +62,29 @@ final class ClusterNodes implements KafkaNodes {
      * @throws TestkitException if there is no leader
      */
     QuorumNode quorumLeader() {
+        requireQuorumRoles();
+        int leader = engine.ensemble().leader().orElseThrow(() -> cluster.failure("the ensemble has no leader"));
+        return one("quorum node", quorum(), leader);
+    }
+
+    ReplicaState quorumState() {
+        requireQuorumRoles();
+        Ensemble ensemble = engine.ensemble();
+        return new ReplicaState(
+                "the ensemble",
+                () -> ensemble.leader().stream()
+                        .mapToObj(leader -> one("quorum node", quorum(), leader).name())
+                        .findFirst(),
+                () -> new CatchUp(ensemble::positions));
+    }
+
+    private void requireQuorumRoles() {
         if (engine.isQuorumOutside()) {
             throw new IllegalStateException("the quorum " + engine.quorumConnectString()
                     + " is outside of this cluster, and who leads it is not known here (expected: a cluster with quorum"
                     + " nodes of its own; ask those servers, as by the four letters srvr)");
         }
         engine.requireOpen(KafkaCapability.QUORUM_ROLES, "the leader of the ensemble");
-        int leader = engine.ensemble().leader().orElseThrow(() -> cluster.failure("the ensemble has no leader"));
-        return one("quorum node", quorum(), leader);
     }
 
     @Override

@@ -1,17 +1,20 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Turns the engine's answers about topics into the public types. Threading: any thread but an event loop. */
@@ -66,6 +69,23 @@ final class TopicViews {
                     + view.elr() + " lastKnownElr=" + view.lastKnownElr() + " leaderEpoch=" + view.leaderEpoch());
         }
         return cluster.broker(view.leader().getAsInt());
+    }
+
+    ReplicaState replicaState(String topic, int partition) {
+        PartitionView unusedIfItExists = one(topic).partition(partition);
+        Supplier<Optional<PartitionView>> led = () -> find(topic)
+                .map(view -> view.partition(partition))
+                .filter(view -> view.livingLeader().isPresent());
+        return new ReplicaState(
+                "partition " + topic + "-" + partition,
+                () -> led.get()
+                        .map(view -> cluster.broker(view.leader().getAsInt()).name()),
+                () -> {
+                    Map<Integer, Long> ends = new HashMap<>();
+                    return () -> led.get()
+                            .filter(view -> TopicAwait.hasWhatThereWas(view, ends))
+                            .isPresent();
+                });
     }
 
     /** {@return a message that the topic does not exist, with the existing topics; empty if it exists, or if no broker answers} */

@@ -4,9 +4,11 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -30,6 +32,11 @@ class KafkaContractTest extends SystemContract<Cluster> {
                 .quorum(3)
                 .topic(TopicSpec.of("list", 1, 3).withConfig("min.insync.replicas", "2"))
                 .start();
+    }
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(Cluster cluster) {
+        return Optional.of(cluster.replicaSet("list", 0));
     }
 
     @Override

@@ -2,13 +2,16 @@ package io.embeddedcluster.jms;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.catalog.BrokerFaults;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
 import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.world.ReplicaSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -78,6 +81,17 @@ public final class JmsCluster extends ForwardingCluster {
     public ClusterNode active() {
         engine.requireOpen();
         return brokers().get(engine.activeNumber() - 1);
+    }
+
+    /** {@return the brokers, with the words for a failover that all systems have} The active broker is the leader. */
+    public ReplicaSet replicaSet() {
+        engine.requireOpen();
+        return new ReplicaSetHandle(
+                this,
+                new ReplicaState(
+                        "the set " + brokers(),
+                        () -> engine.leaders().stream().findFirst(),
+                        () -> () -> brokers().stream().allMatch(ClusterNode::isRunning) && engine.hasRecovered()));
     }
 
     /**

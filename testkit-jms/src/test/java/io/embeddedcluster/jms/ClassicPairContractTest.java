@@ -6,6 +6,11 @@ import org.junit.jupiter.api.Tag;
 class ClassicPairContractTest extends JmsContract {
 
     @Override
+    protected boolean copiesData() {
+        return false;
+    }
+
+    @Override
     protected JmsCluster start() {
         return JmsCluster.builder()
                 .broker(JmsBroker.CLASSIC)

@@ -3,17 +3,24 @@ package io.embeddedcluster.jms;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.util.List;
+import java.util.Optional;
 import org.apache.activemq.ActiveMQConnectionFactory;
 
 /** The contract of all systems, with activemq-client, which both brokers serve. */
 abstract class JmsContract extends SystemContract<JmsCluster> {
 
     private static final int TIMEOUT_MILLIS = 500;
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(JmsCluster jms) {
+        return Optional.of(jms.replicaSet()).filter(any -> jms.brokers().size() > 1);
+    }
 
     @Override
     protected ClusterNode receiver(JmsCluster jms) {

@@ -5,11 +5,13 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.rabbitmq.internal.catalog.NodeFaults;
 import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -113,6 +115,21 @@ public final class RabbitCluster extends ForwardingCluster {
     /** {@return the leader of a quorum queue, or the node of a classic queue} */
     public ClusterNode leaderOf(String queue) {
         return queue(queue).leader();
+    }
+
+    /**
+     * Returns the members of a quorum queue, with the words for a failover that all systems have.
+     *
+     * @throws IllegalArgumentException if the queue is a classic queue
+     */
+    public ReplicaSet replicaSet(String queue) {
+        return replicaSet(virtualHost(), queue);
+    }
+
+    /** {@return the members of a quorum queue of any virtual host} It throws as {@link #replicaSet(String)} does. */
+    public ReplicaSet replicaSet(String virtualHost, String queue) {
+        engine.requireOpen();
+        return new ReplicaSetHandle(this, engine.replicaState(Resource.queue(virtualHost, queue)));
     }
 
     /** {@return the numbers, the leader and the members of a queue} */

@@ -1,17 +1,22 @@
 package io.embeddedcluster.rabbitmq;
 
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class RabbitContractTest extends SystemContract<RabbitCluster> {
@@ -21,6 +26,26 @@ class RabbitContractTest extends SystemContract<RabbitCluster> {
     @Override
     protected RabbitCluster start() {
         return RabbitCluster.builder().queue("list").start();
+    }
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(RabbitCluster rabbit) {
+        return Optional.of(rabbit.replicaSet("list"));
+    }
+
+    @Test
+    void onlyAQuorumQueueHasAReplicaSet() {
+        try (RabbitCluster rabbit = RabbitCluster.builder()
+                .nodes(1)
+                .queue("mails", QueueType.CLASSIC, Map.of())
+                .start()) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> rabbit.replicaSet("mails"))
+                    .withMessageContaining("is a classic queue");
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> rabbit.replicaSet("mail"))
+                    .withMessageContaining("expected: one that a running node knows");
+        }
     }
 
     @Override

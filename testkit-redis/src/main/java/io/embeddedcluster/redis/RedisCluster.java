@@ -3,15 +3,18 @@ package io.embeddedcluster.redis;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.ConditionAwait;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.redis.internal.catalog.ServerFaults;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
 import java.util.Optional;
@@ -155,6 +158,22 @@ public final class RedisCluster extends ForwardingCluster {
                 .masterOfSlot(slot)
                 .map(this::node)
                 .orElseThrow(() -> new IllegalStateException("no master owns slot " + slot + "\n" + describe()));
+    }
+
+    /**
+     * Returns the master of a key and its replicas, with the words for a failover that all systems have. A server that is down belongs to no
+     * master, so {@link ReplicaSet#awaitInSync} waits for all servers.
+     */
+    public ReplicaSet replicaSet(String key) {
+        int slot = slotOf(key);
+        return new ReplicaSetHandle(
+                this,
+                new ReplicaState(
+                        "slot " + slot,
+                        () -> topology()
+                                .servingMaster(slot)
+                                .map(number -> node(number).name()),
+                        () -> () -> topology().serves(slot) && topology().isFullyReplicated()));
     }
 
     /** {@return the running replicas that copy a master at present} */

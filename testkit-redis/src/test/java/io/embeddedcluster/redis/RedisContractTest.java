@@ -3,7 +3,9 @@ package io.embeddedcluster.redis;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -30,6 +32,16 @@ class RedisContractTest extends SystemContract<RedisCluster> {
     }
 
     @Override
+    protected Optional<ReplicaSet> replicaSet(RedisCluster redis) {
+        return Optional.of(redis.replicaSet("list"));
+    }
+
+    @Override
+    protected RedisCluster startWithReplicas() {
+        return RedisCluster.builder().start();
+    }
+
+    @Override
     protected ClusterNode receiver(RedisCluster redis) {
         return redis.node(1);
     }
@@ -44,7 +56,8 @@ class RedisContractTest extends SystemContract<RedisCluster> {
         return new Client() {
             private Jedis open() {
                 return new Jedis(
-                        HostAndPort.from(redis.addresses()),
+                        HostAndPort.from(
+                                redis.isCluster() ? redis.masterOf("list").address() : redis.addresses()),
                         DefaultJedisClientConfig.builder()
                                 .timeoutMillis(PATIENCE_MILLIS)
                                 .build());

@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.rocketmq.internal.catalog.NodeFaults;
 import io.embeddedcluster.rocketmq.internal.check.MessageText;
@@ -11,6 +12,7 @@ import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.world.ReplicaSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -80,6 +82,16 @@ public final class RocketMqCluster extends ForwardingCluster {
         return named(engine.plan().layout().brokersOf(group)).stream()
                 .filter(node -> !node.equals(master))
                 .toList();
+    }
+
+    /**
+     * Returns the brokers of a group, with the words for a failover that all systems have. The master is the leader.
+     *
+     * @throws IllegalArgumentException if the cluster has no such group
+     */
+    public ReplicaSet replicaSet(String group) {
+        engine.requireOpen();
+        return new ReplicaSetHandle(this, engine.replicaState(group));
     }
 
     private List<ClusterNode> named(List<NodeName> names) {

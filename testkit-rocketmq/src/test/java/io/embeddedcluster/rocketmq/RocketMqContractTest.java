@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.rocketmq.internal.connection.Client;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,11 @@ class RocketMqContractTest extends SystemContract<RocketMqCluster> {
                 .config("minInSyncReplicas", "2")
                 .config("flushDiskType", "SYNC_FLUSH")
                 .start();
+    }
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(RocketMqCluster rocket) {
+        return Optional.of(rocket.replicaSet("broker-a"));
     }
 
     @Override

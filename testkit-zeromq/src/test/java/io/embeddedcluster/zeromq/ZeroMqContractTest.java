@@ -7,8 +7,10 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.NodeInjector;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.zeromq.internal.wire.LinkNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,11 @@ class ZeroMqContractTest extends SystemContract<ZeroMqLink> {
     @Override
     protected boolean hasServers() {
         return false;
+    }
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(ZeroMqLink link) {
+        return Optional.empty();
     }
 
     @Override

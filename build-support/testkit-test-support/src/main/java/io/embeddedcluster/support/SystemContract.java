@@ -20,6 +20,7 @@ import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
@@ -80,6 +81,19 @@ public abstract class SystemContract<C extends RunningCluster> {
 
     /** {@return the requests with which the client appends values at a node} */
     protected abstract RequestFaults<?> appends(C cluster, ClusterNode node);
+
+    /** {@return the nodes that keep the list; empty if no other node can take over from the first node} */
+    protected abstract Optional<ReplicaSet> replicaSet(C cluster);
+
+    /** {@return a new cluster for a failover, which may lose a value that the replicas do not have yet} */
+    protected C startWithReplicas() {
+        return start();
+    }
+
+    /** {@return whether each replica needs a copy of its own} Otherwise the replicas share a store. */
+    protected boolean copiesData() {
+        return true;
+    }
 
     /** {@return a fault that delivers the next of the {@link #appends} twice} */
     protected Fault doubleOneAppend(C cluster, ClusterNode node) {
@@ -249,6 +263,57 @@ public abstract class SystemContract<C extends RunningCluster> {
                     .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining(node.name());
         }
+    }
+
+    @Test
+    final void replicaThatHasCaughtUpSurvivesTwoFailovers() {
+        try (C cluster = startWithReplicas();
+                Client client = connect(cluster)) {
+            assumeTrue(replicaSet(cluster).isPresent(), "this cluster has no replicas");
+            ReplicaSet replicas = replicaSet(cluster).orElseThrow();
+            cluster.await().until("the cluster confirms a value", () -> client.append("first"));
+            replicas.awaitInSync();
+
+            ClusterNode first = replicas.killLeader();
+            ClusterNode second = replicas.awaitLeaderOtherThan(first);
+
+            assertThat(first.isRunning()).isFalse();
+            assertThat(second).isNotEqualTo(first).isEqualTo(replicas.leader());
+            assertThatThrownBy(() -> replicas.atMost(SHORT).awaitLeaderOtherThan(second))
+                    .isInstanceOf(ClusterStateException.class)
+                    .hasMessageContaining(replicas + " has a leader other than " + second);
+            cluster.await().until("the new leader confirms a value", () -> client.append("second"));
+            assertIsNotInSync(replicas);
+            restartBehindASplit(cluster, replicas, first);
+            replicas.awaitInSync();
+
+            ClusterNode next = replicas.killLeader();
+            replicas.awaitLeaderOtherThan(next);
+            next.start();
+            cluster.await().isRecovered();
+
+            assertThat(client.stored()).contains("first", "second");
+            assertThat(cluster.check().isValid()).isTrue();
+        }
+    }
+
+    /** The node runs, but cannot get the data that it has missed. */
+    private void restartBehindASplit(C cluster, ReplicaSet replicas, ClusterNode node) {
+        if (!copiesData()) {
+            node.start();
+            return;
+        }
+        Fault split = cluster.faults().isolate(node);
+        try (split) {
+            node.start();
+            assertIsNotInSync(replicas);
+        }
+    }
+
+    private static void assertIsNotInSync(ReplicaSet replicas) {
+        assertThatThrownBy(() -> replicas.atMost(SHORT.multipliedBy(10)).awaitInSync())
+                .isInstanceOf(ClusterStateException.class)
+                .hasMessageContaining("all replicas of " + replicas + " are in sync");
     }
 
     /** The planted bug: the application sends a value again if it got no confirmation. Its twin gives the value up. */

@@ -3,7 +3,9 @@ package io.embeddedcluster.toy;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.internal.fault.RequestInjector;
+import io.embeddedcluster.world.ReplicaSet;
 import java.util.List;
 import java.util.Set;
 
@@ -25,6 +27,11 @@ final class Toy extends EngineHandle {
     /** Waits until a node leads, and returns this node. */
     ClusterNode leader() {
         return nodes().get(engine.leader() - 1);
+    }
+
+    /** {@return the nodes, with the words for a failover} */
+    ReplicaSet replicaSet() {
+        return new ReplicaSetHandle(this, engine.replicaState());
     }
 
     /** Selects the {@code PUT} requests of clients to a node. */

@@ -3,8 +3,10 @@ package io.embeddedcluster.toy;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -13,7 +15,9 @@ import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -72,6 +76,20 @@ final class ToyEngine extends LiveEngine {
     @Override
     public boolean hasRecovered() {
         return leaders().size() == 1;
+    }
+
+    ReplicaState replicaState() {
+        return new ReplicaState("the map", () -> leaders().stream().findFirst(), () -> new CatchUp(this::positions));
+    }
+
+    private Optional<CatchUp.Positions> positions() {
+        List<Long> sizes = slots.stream()
+                .flatMap(slot ->
+                        slot.ask("show its log", node -> (long) node.log().size()).stream())
+                .toList();
+        return sizes.size() == slots.size() && hasRecovered()
+                ? Optional.of(new CatchUp.Positions(Collections.max(sizes), sizes))
+                : Optional.empty();
     }
 
     List<String> log() {

@@ -3,9 +3,11 @@ package io.embeddedcluster.toy;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
@@ -19,6 +21,11 @@ class ToyContractTest extends SystemContract<Toy> {
     @Override
     protected Toy start() {
         return new Toy(0);
+    }
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(Toy toy) {
+        return Optional.of(toy.replicaSet());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.fault.ZooKeeperRequest;
 import io.embeddedcluster.support.SystemContract;
+import io.embeddedcluster.world.ReplicaSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,11 @@ class ZooKeeperContractTest extends SystemContract<Cluster> {
     @Override
     protected Cluster start() {
         return Cluster.builder().brokers(0).quorum(3).start();
+    }
+
+    @Override
+    protected Optional<ReplicaSet> replicaSet(Cluster cluster) {
+        return Optional.of(cluster.quorumReplicaSet());
     }
 
     @Override

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.MessageProperties;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.world.ReplicaSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +26,9 @@ class OrdersSurviveNodeLossTest {
         shop.basicPublish("", "orders", MessageProperties.PERSISTENT_BASIC, "a coat".getBytes(UTF_8));
         shop.waitForConfirmsOrDie(10_000);
 
-        rabbit.leaderOf("orders").kill();
-        rabbit.await().until("a new leader", () -> rabbit.leaderOf("orders").isRunning());
+        ReplicaSet orders = rabbit.replicaSet("orders");
+        ClusterNode leader = orders.killLeader();
+        orders.awaitLeaderOtherThan(leader);
 
         Channel shipper = factory.newConnection().createChannel();
         assertEquals("a coat", new String(shipper.basicGet("orders", true).getBody(), UTF_8));

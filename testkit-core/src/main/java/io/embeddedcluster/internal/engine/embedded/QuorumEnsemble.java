@@ -1,15 +1,20 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.SessionClient;
 import io.embeddedcluster.internal.engine.kafka.SessionState;
+import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.zookeeper.QuorumServer;
+import io.embeddedcluster.internal.zookeeper.handler.EnsembleConfig;
 import io.embeddedcluster.internal.zookeeper.server.ClientStatus;
 import io.embeddedcluster.internal.zookeeper.server.SessionStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /** The state and the sessions of our quorum nodes. Threading: any thread but an event loop. */
 final class QuorumEnsemble implements Ensemble {
@@ -25,6 +30,37 @@ final class QuorumEnsemble implements Ensemble {
     @Override
     public OptionalInt leader() {
         return optional(running.quorumLeaderId());
+    }
+
+    @Override
+    public Optional<CatchUp.Positions> positions() {
+        return running.quorumLeaderId().flatMap(leader -> {
+            NodeName name = running.quorumNode(leader).name();
+            return ask(leader, name, server -> new Lead(server.lastZxid(), server.ensemble()))
+                    .flatMap(lead -> positions(name, lead));
+        });
+    }
+
+    private record Lead(long zxid, EnsembleConfig config) {}
+
+    private Optional<CatchUp.Positions> positions(NodeName leader, Lead lead) {
+        List<Long> zxids = lead.config().members().keySet().stream()
+                .filter(member -> member >= 1 && member <= running.quorum().size()) // reconfig can name any server
+                .flatMap(member -> ask(member, leader, QuorumServer::lastZxid).stream())
+                .toList();
+        return Optional.of(new CatchUp.Positions(lead.zxid(), zxids))
+                .filter(any -> zxids.size() == lead.config().members().size());
+    }
+
+    /** {@return the answer of a node; empty unless the node serves under this leader} */
+    private <T> Optional<T> ask(int node, NodeName leader, Function<QuorumServer, T> question) {
+        return running.quorumNode(node)
+                .ask(
+                        "show its zxid",
+                        program -> Optional.of(program.server())
+                                .filter(server -> leader.equals(server.leader()))
+                                .map(question))
+                .flatMap(answer -> answer);
     }
 
     private static OptionalInt optional(Optional<Integer> node) {

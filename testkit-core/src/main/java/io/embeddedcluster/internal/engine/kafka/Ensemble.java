@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,9 @@ public interface Ensemble {
 
     /** {@return the node id of the quorum node that leads and serves; empty if there is none} */
     OptionalInt leader();
+
+    /** {@return the last zxid of the leader and of each member; empty unless each member serves under this leader} */
+    Optional<CatchUp.Positions> positions();
 
     /** {@return the tree of znodes as text, from the quorum node with the newest state; empty if no quorum node answers} */
     Optional<String> znodes();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
@@ -17,6 +18,12 @@ record Controllers(BrokerAdmin admin) implements Ensemble {
         return admin.ask(admin.client().describeMetadataQuorum().quorumInfo())
                 .map(quorum -> OptionalInt.of(ServerConfigs.quorumNode(quorum.leaderId())))
                 .orElse(OptionalInt.empty());
+    }
+
+    @Override
+    public Optional<CatchUp.Positions> positions() {
+        throw new UnsupportedOperationException("a wait for the data of real controllers is not supported"
+                + " (expected: await().isRecovered(), which waits for the brokers)");
     }
 
     @Override

@@ -7,11 +7,13 @@ import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.history.RecordText;
@@ -31,6 +33,7 @@ import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
 import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
 import io.embeddedcluster.rabbitmq.internal.replica.HostedQueue;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
+import io.embeddedcluster.rabbitmq.internal.topology.QueueKind;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.ServerMethod;
@@ -212,6 +215,21 @@ public final class NodesEngine extends RabbitEngine {
                 counts.leader(),
                 Stream.concat(queue.members().stream(), queue.mirrors().stream())
                         .toList());
+    }
+
+    @Override
+    public ReplicaState replicaState(Resource name) {
+        if (definition(name).kind() != QueueKind.QUORUM) {
+            throw new IllegalArgumentException(
+                    "queue " + name.label()
+                            + " is a classic queue, which elects no leader (expected: a quorum queue; leaderOf returns the node of any queue)");
+        }
+        return new ReplicaState(
+                "queue " + name.label(),
+                () -> reader.find(name)
+                        .flatMap(queue -> reader.askLeader(queue, state -> true))
+                        .map(led -> Ids.name(led.leader()).value()),
+                () -> new CatchUp(() -> reader.find(name).flatMap(reader::positions)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
 import io.embeddedcluster.rabbitmq.internal.queue.QueueState;
@@ -21,6 +22,8 @@ public record QueueReader(List<NodeSlot<RabbitNode>> slots) {
     public record Led<T>(int leader, T answer) {}
 
     private record Vote<T>(int node, long term, Optional<T> asLeader) {}
+
+    private record Progress(long term, boolean leadsAll, long appliedIndex) {}
 
     /** {@return the answers of the nodes that serve clients} */
     public <T> List<T> askAll(Function<RabbitNode, T> question) {
@@ -76,6 +79,23 @@ public record QueueReader(List<NodeSlot<RabbitNode>> slots) {
                 .filter(vote -> vote.term() == term
                         && 2 * votes.size() > queue.members().size())
                 .flatMap(vote -> vote.asLeader().map(answer -> new Led<>(vote.node(), answer)).stream())
+                .findFirst();
+    }
+
+    /** {@return how much of the log of a quorum queue each member has applied; empty unless all members follow one leader} */
+    Optional<CatchUp.Positions> positions(QueueDefinition queue) {
+        List<Progress> members = askAll(node -> node.queues()
+                        .get(queue.id())
+                        .map(member -> new Progress(member.term(), member.isReplicated(), member.appliedIndex())))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+        List<Long> indexes = members.stream().map(Progress::appliedIndex).toList();
+        return members.stream()
+                .filter(leader -> leader.leadsAll()
+                        && members.size() == queue.members().size()
+                        && members.stream().allMatch(member -> member.term() == leader.term()))
+                .map(leader -> new CatchUp.Positions(leader.appliedIndex(), indexes))
                 .findFirst();
     }
 }

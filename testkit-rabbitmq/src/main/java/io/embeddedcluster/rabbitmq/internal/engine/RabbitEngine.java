@@ -3,6 +3,7 @@ package io.embeddedcluster.rabbitmq.internal.engine;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -87,6 +88,13 @@ public abstract class RabbitEngine extends LiveEngine {
      * @throws EngineException if the queue has no leader after some seconds
      */
     public abstract QueueFacts queue(Resource name);
+
+    /**
+     * Returns the members of a quorum queue.
+     *
+     * @throws IllegalArgumentException if no running node knows such a queue
+     */
+    public abstract ReplicaState replicaState(Resource name);
 
     /** Returns the bodies in a queue as text, the unacknowledged messages first. It throws as {@link #queue} does. */
     public abstract List<String> messages(Resource name);

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
@@ -189,6 +190,17 @@ public final class RealRabbitEngine extends RabbitEngine {
             throw new IllegalArgumentException("queue: " + name.label() + " (expected: one that a running node knows)");
         }
         return answers.stream().flatMap(answer -> answer.facts().stream()).findFirst();
+    }
+
+    @Override
+    public ReplicaState replicaState(Resource name) {
+        return new ReplicaState(
+                "queue " + name.label(),
+                () -> askLeader(name)
+                        .map(facts -> nodes().get(facts.leader() - 1).name()),
+                () -> {
+                    throw unsupported("a wait for the data of a queue's members");
+                });
     }
 
     /** A real node shows a message only to a consumer, and marks it as redelivered afterwards. */

@@ -79,6 +79,11 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
     /** {@return the term of Raft; 0 for a classic queue} */
     public abstract long term();
 
+    /** {@return the index of the last entry of Raft that this node has applied; 0 for a classic queue} */
+    public long appliedIndex() {
+        return 0;
+    }
+
     /** {@return whether this node leads, and all other members answer and have the messages of earlier leaders} A member can lack later messages. */
     public abstract boolean isReplicated();
 

@@ -51,6 +51,11 @@ final class QuorumMember extends HostedQueue implements StateMachine {
     }
 
     @Override
+    public long appliedIndex() {
+        return raft == null ? 0 : raft.lastAppliedIndex();
+    }
+
+    @Override
     public boolean isReplicated() {
         return raft != null
                 && leads

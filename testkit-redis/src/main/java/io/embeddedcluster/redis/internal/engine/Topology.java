@@ -121,6 +121,15 @@ public final class Topology {
         return servedSlots(roles()).get(slot);
     }
 
+    /** {@return the number of the master that owns a slot, if this master serves the slot} */
+    public Optional<Integer> servingMaster(int slot) {
+        return masterOfSlot(slot)
+                .filter(number -> server(number).role().stream()
+                        .flatMap(role -> role.slots().stream())
+                        .anyMatch(range -> range.from() <= slot && slot <= range.to()))
+                .filter(number -> serves(slot));
+    }
+
     /** {@return whether all slots have a master, and all running servers know it} */
     public boolean servesAllSlots() {
         Map<Integer, ServerRole> roles = roles();

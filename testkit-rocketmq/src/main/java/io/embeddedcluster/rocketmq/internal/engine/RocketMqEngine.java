@@ -4,10 +4,12 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -156,10 +158,7 @@ public final class RocketMqEngine extends LiveEngine {
      * @throws EngineException if the group gets no master in time
      */
     public <T> T awaitMaster(String group, Function<BrokerNode, T> question) {
-        if (!plan.layout().groups().contains(group)) {
-            throw new IllegalArgumentException(
-                    "group: " + group + " (expected: one of " + plan.layout().groups() + ")");
-        }
+        requireGroup(group);
         Supplier<Optional<T>> once = () -> {
             requireOpen();
             return askMaster(group, question);
@@ -171,6 +170,41 @@ public final class RocketMqEngine extends LiveEngine {
                                 : plan.layout().replicasPerGroup() > 1
                                         ? "its first broker runs)"
                                         : "its broker runs)")));
+    }
+
+    private void requireGroup(String group) {
+        if (!plan.layout().groups().contains(group)) {
+            throw new IllegalArgumentException(
+                    "group: " + group + " (expected: one of " + plan.layout().groups() + ")");
+        }
+    }
+
+    /** {@return the master and the slaves of a group} */
+    public ReplicaState replicaState(String group) {
+        requireGroup(group);
+        return new ReplicaState("group " + group, () -> masterOf(group), () -> new CatchUp(() -> positions(group)));
+    }
+
+    private Optional<String> masterOf(String group) {
+        return askMaster(group, node -> node.broker().host().name().value());
+    }
+
+    private Optional<CatchUp.Positions> positions(String group) {
+        Optional<Long> ofMaster = askMaster(group, node -> node.broker().store().endOffset());
+        List<Long> ends = askBrokers(node -> Optional.of(node.broker())
+                        .filter(broker -> broker.group().equals(group) && isSettled(node))
+                        .map(broker -> broker.store().endOffset()))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+        return ofMaster.filter(any -> ends.size() == plan.layout().replicasPerGroup())
+                .map(end -> new CatchUp.Positions(end, ends));
+    }
+
+    private boolean isSettled(BrokerNode node) {
+        return node.isSettled()
+                && node.broker().replication().epoch()
+                        == epochs.getOrDefault(node.broker().group(), 0);
     }
 
     /** {@return the answer of the master of each group} It waits and throws as {@link #awaitMaster} does. */
@@ -198,8 +232,7 @@ public final class RocketMqEngine extends LiveEngine {
     @Override
     public List<String> leaders() {
         return plan.layout().groups().stream()
-                .flatMap(group ->
-                        askMaster(group, node -> node.broker().host().name().value()).stream())
+                .flatMap(group -> masterOf(group).stream())
                 .toList();
     }
 
@@ -208,10 +241,7 @@ public final class RocketMqEngine extends LiveEngine {
         Optional<List<NodeName>> masters =
                 askMasters(node -> node.broker().host().name());
         return masters.isPresent()
-                && !askBrokers(node -> node.isSettled()
-                                && node.broker().replication().epoch()
-                                        == epochs.getOrDefault(node.broker().group(), 0))
-                        .contains(false)
+                && !askBrokers(this::isSettled).contains(false)
                 && !askNameServers(node -> node.masters().containsAll(masters.get()))
                         .contains(false)
                 && (!plan.layout().hasController()
