@@ -243,6 +243,11 @@ public final class ClusterBuilder {
         return this;
     }
 
+    /** {@return whether a node has a fixed port, so that only one such cluster can run at a time} */
+    public boolean hasFixedPorts() {
+        return brokerPortBase != 0 || quorumPortBase != 0;
+    }
+
     /**
      * Sets the engine, which decides which servers run.
      *

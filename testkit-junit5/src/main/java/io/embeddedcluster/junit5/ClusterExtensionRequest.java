@@ -20,6 +20,11 @@ record ClusterExtensionRequest(
     public void check(ClusterDefaults defaults) {}
 
     @Override
+    public boolean hasFixedPorts() {
+        return builder.hasFixedPorts();
+    }
+
+    @Override
     public Optional<ClusterSpec<Cluster>> shared(ClusterDefaults defaults) {
         return Optional.empty();
     }

@@ -2,7 +2,10 @@ package io.embeddedcluster.world;
 
 /** How long a cluster lives, and which tests use it. The annotation of each system has the attribute {@code lifetime}. */
 public enum Lifetime {
-    /** One cluster for all tests of the annotated class, and of its nested classes that do not declare their own. */
+    /**
+     * One cluster for all tests of the annotated class, and of its nested classes that do not declare their own. The runs of a
+     * {@code @ChaosTest} usually have their own clusters.
+     */
     CLASS,
 
     /** One cluster for each test method. {@code @BeforeAll} and {@code @AfterAll} methods have none. */

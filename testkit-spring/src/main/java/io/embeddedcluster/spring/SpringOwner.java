@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.springframework.context.ApplicationContext;
+import org.springframework.test.context.jdbc.Sql;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
 /**
@@ -109,6 +110,16 @@ abstract class SpringOwner implements ClusterOwner {
                     .closeContext(test.getRequiredTestClass());
         }
         WorldCustomizer.useSeedOnce(seed);
+    }
+
+    /** Spring has these phases since 6.1. */
+    @Override
+    public final Optional<String> setupOfClass(Class<?> testClass) {
+        return AnnotationSupport.findRepeatableAnnotations(testClass, Sql.class).stream()
+                .map(sql -> sql.executionPhase().name())
+                .filter(phase -> phase.endsWith("_CLASS"))
+                .map(phase -> "@Sql has the phase " + phase + " (expected: a phase of the method)")
+                .findFirst();
     }
 
     @Override

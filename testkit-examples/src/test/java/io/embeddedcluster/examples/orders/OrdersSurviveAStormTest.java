@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
-import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 
 /** Each order is placed exactly once, although one fault follows another. Each run has its own cluster. */
 // tag::readme[]
-@EmbeddedCluster(
-        brokers = 3,
-        quorum = 3,
-        topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"),
-        lifetime = Lifetime.METHOD)
+@EmbeddedCluster(brokers = 3, quorum = 3, topics = @Topic(name = "orders", replicationFactor = 3))
 class OrdersSurviveAStormTest {
 
     // tag::method[]

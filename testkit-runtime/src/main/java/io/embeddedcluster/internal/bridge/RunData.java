@@ -97,6 +97,16 @@ public final class RunData {
                 .ifPresent(saved -> stores.forEach(store -> saved.computeIfAbsent(store, Store::save)));
     }
 
+    /** Closes an application that has started before the runs, as if a run had started it. This method restores no store. */
+    public void endAsRun(Runnable closing) {
+        ofRun.set(new ConcurrentHashMap<>());
+        try {
+            closing.run();
+        } finally {
+            ofRun.remove();
+        }
+    }
+
     /** Executes a run, until its application has closed. No other test may run meanwhile. */
     public <T> T undoAfter(Supplier<T> run) {
         Map<Store, Runnable> saved = new ConcurrentHashMap<>();

@@ -148,8 +148,15 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         store(usedBy).put(NewClusters.class, new NewClusters(seed));
     }
 
+    /** As {@link #giveEachRunANewCluster(long)}, with the seed of the settings. */
+    public void giveEachRunANewCluster() {
+        giveEachRunANewCluster(defaults().seed());
+    }
+
+    /** JUnit before 5.12 gives a new test instance the cluster of its class. The run must then use this cluster too. */
     private Optional<NewClusters> newClusters() {
-        return Optional.ofNullable(store(usedBy).get(NewClusters.class, NewClusters.class));
+        return Optional.ofNullable(store(usedBy).get(NewClusters.class, NewClusters.class))
+                .filter(any -> store(usedBy).get(NewInstances.GIVEN_THE_CLASSES) == null);
     }
 
     /**

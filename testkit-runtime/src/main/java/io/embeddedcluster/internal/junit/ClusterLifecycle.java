@@ -138,7 +138,7 @@ abstract class ClusterLifecycle extends FailureReports
     }
 
     /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */
-    private static boolean ordersItsMethods(ExtensionContext context) {
+    static boolean ordersItsMethods(ExtensionContext context) {
         return context.getTestClass().isPresent()
                 && (AnnotationSupport.findAnnotation(context.getTestClass(), TestMethodOrder.class)
                                 .filter(order -> order.value() != MethodOrderer.Random.class)

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -34,6 +35,9 @@ public interface ClusterOwner {
 
     /** Closes all clusters of this test, so that its next run gets new clusters with this seed. */
     void replace(ExtensionContext test, long seed);
+
+    /** {@return the setup that the owner does only once for a test class, with its remedy; empty if new clusters would lack nothing} */
+    Optional<String> setupOfClass(Class<?> testClass);
 
     /** {@return whether the owner's own extension fills this parameter; JUnit refuses a parameter that two extensions would fill} */
     boolean fills(ParameterContext parameter, ExtensionContext test);

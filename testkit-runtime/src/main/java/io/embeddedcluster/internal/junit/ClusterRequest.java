@@ -27,6 +27,11 @@ public interface ClusterRequest<C extends RunningCluster> {
         return defaults.seed();
     }
 
+    /** {@return whether two clusters with this description would need the same port} */
+    default boolean hasFixedPorts() {
+        return false;
+    }
+
     /** {@return the spec if the test asks for a shared cluster, and otherwise empty; throws the same exception as {@link #check}} */
     Optional<ClusterSpec<C>> shared(ClusterDefaults defaults);
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -27,7 +28,7 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
             return Optional.of("all runs use the same test instance (expected: Lifecycle.PER_METHOD)");
         }
         if (declarations.stream().anyMatch(ClusterDeclaration::isHeldBeyondTest)) {
-            return Optional.of("a static field or a @BeforeAll method has the cluster, so a rerun cannot get a new one"
+            return Optional.of("a static field or a @BeforeAll method has the cluster, so a run cannot get a new one"
                     + " (expected: only the test and its instance receive the cluster)");
         }
         return Optional.empty();
@@ -42,6 +43,26 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
     public void beginRun(long seed) {
         declarations.forEach(declaration -> declaration.giveEachRunANewCluster(seed));
         replaceClustersOfOwner(seed);
+    }
+
+    /** Closes the application of earlier tests, with the databases in memory that it has created. */
+    public void closeEarlierApplication() {
+        Bridge.data().endAsRun(() -> replaceClustersOfOwner(0));
+    }
+
+    /**
+     * Executes a run, closes its application, and undoes the run in the stores that outlast it. If other tests can use these stores
+     * meanwhile, the method only executes the run.
+     */
+    public void undoAfter(Runnable run) {
+        if (!TestAnnotations.isAlone(template)) {
+            run.run();
+            return;
+        }
+        JunitExplorer.undoAfter(() -> {
+            run.run();
+            replaceClustersOfOwner(0);
+        });
     }
 
     /** Closes the clusters of the last run, if an owner other than JUnit keeps them. The next run gets clusters with this seed. */

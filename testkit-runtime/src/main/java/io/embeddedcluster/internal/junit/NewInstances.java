@@ -17,7 +17,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 final class NewInstances {
 
-    private static final String GIVEN_THE_CLASSES = "a new instance was given the cluster of its class";
+    static final String GIVEN_THE_CLASSES = "a new instance was given the cluster of its class";
 
     private NewInstances() {}
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
@@ -43,6 +44,12 @@ public final class TestAnnotations {
     static boolean isParallel(ExtensionContext context) {
         return context.getExecutionMode() == ExecutionMode.CONCURRENT
                 && context.getConfigurationParameter(PARALLEL, Boolean::valueOf).orElse(false);
+    }
+
+    /** {@return whether no other test runs beside this test} */
+    public static boolean isAlone(ExtensionContext test) {
+        return !test.getConfigurationParameter(PARALLEL, Boolean::valueOf).orElse(false)
+                || placesAround(test).anyMatch(place -> AnnotationSupport.isAnnotated(place, Isolated.class));
     }
 
     /**

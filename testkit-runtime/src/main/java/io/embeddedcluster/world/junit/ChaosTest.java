@@ -15,6 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * run, the faults are removed, and {@link io.embeddedcluster.world.World#check} compares the clusters with what they have promised to clients.
  * The test fails if no run lasts until its first fault; a parameter {@link io.embeddedcluster.world.Storm} says how long to work.
  *
+ * <p>Each run has new clusters and a new Spring context, whatever their lifetime is. The runs share the clusters of the class only if the
+ * test shows that it relies on them: with a static field that has a cluster or can change, a {@code @BeforeAll} or {@code @AfterAll} method
+ * that receives a cluster, {@code Lifecycle.PER_CLASS}, or {@code @TestMethodOrder}.
+ *
  * <p>Use it instead of {@code @Test}. The test needs a cluster of any system. If a run fails, its exception names the
  * {@link #seed} that repeats its faults. After the last run, the testkit reruns the first failed run with fewer and shorter faults, and
  * prints the smallest schedule that still fails. JUnit reports these reruns as aborted.

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.junit;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.explore.run.SetUpPlace;
+import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.BuildTool;
@@ -85,6 +86,14 @@ public final class JunitExplorer {
     public static void testBegins(ExtensionContext test) {
         EndedTest.noteBegin(test);
         Bridge.data().saveNewStores();
+    }
+
+    /** Executes a run of a chaos test, and leaves none of its data in the databases of containers or in the stores of Kafka Streams. */
+    public static void undoAfter(Runnable run) {
+        StreamsDefault.inNewFolder(() -> Bridge.data().undoAfter(() -> {
+            run.run();
+            return true;
+        }));
     }
 
     /** The declared cluster of a test runs. */

@@ -11,6 +11,7 @@ import io.embeddedcluster.world.Storm;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
 import org.junit.jupiter.api.extension.Extension;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
  * One run of a chaos test.
  *
  * @param keepsException as in {@link ChaosSettings}
+ * @param warning a sentence for the failure of this run
  * @param schedules gets the seed of the world
  * @param observer learns whether the run fails
  * @param whenPassed gets the number of faults
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 record ChaosRun(
         String name,
         boolean keepsException,
+        Optional<String> warning,
         LongFunction<ChaosSchedule> schedules,
         Extension observer,
         ObjLongConsumer<ExtensionContext> whenPassed,
@@ -85,6 +88,7 @@ record ChaosRun(
             world.check();
         } catch (Throwable failure) {
             failure.addSuppressed(new Note("To repeat the same faults: @ChaosTest(seed = " + schedule.seed() + "L)"));
+            warning.map(Note::new).ifPresent(failure::addSuppressed);
             throw failure;
         } finally {
             BeforeCleanup.awaitPools(world.members(), Duration.ZERO);

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.retry.Retries;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,14 +40,17 @@ public abstract class ChaosTemplate implements FaultTemplate {
         }
         Retries.repeatFailure(context);
         // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
+        RunStart start = new RunStart(declarations, context);
+        Shrinking shrinking = new Shrinking(declarations, context, settings.shrinkLimit());
         return Stream.of(settings)
                 .mapMulti((test, junit) ->
-                        provideRuns(context, test, new Shrinking(declarations, context, test.shrinkLimit()), junit));
+                        start.execute(junit, execution -> provideRuns(context, test, start, shrinking, execution)));
     }
 
     private static void provideRuns(
             ExtensionContext template,
             ChaosSettings settings,
+            RunStart start,
             Shrinking shrinking,
             Consumer<TestTemplateInvocationContext> junit) {
         FaultCounts counts = new FaultCounts(settings);
@@ -54,6 +58,7 @@ public abstract class ChaosTemplate implements FaultTemplate {
                 .forEach(number -> junit.accept(new ChaosRun(
                         "run " + number + " of " + settings.runCount(),
                         settings.keepsException(),
+                        start.warning(number),
                         seed -> settings.schedule(Retries.seed(template, number, seed), number),
                         shrinking,
                         (run, faultCount) -> count(counts, faultCount, run, template),
@@ -61,6 +66,7 @@ public abstract class ChaosTemplate implements FaultTemplate {
         shrinking.shrink(rerun -> junit.accept(new ChaosRun(
                 rerun.name(),
                 settings.keepsException(),
+                Optional.empty(),
                 seed -> rerun.schedule(),
                 rerun,
                 (run, faultCount) -> {},

@@ -139,7 +139,7 @@ public final class MemoryServer implements AutoCloseable {
         }
     }
 
-    /** A database that a run has created ends with its last connection, whatever its URL says. */
+    /** A database that a run has created or closes ends with its last connection, whatever its URL says. */
     @Override
     public void close() {
         closeQuietly(listener);
@@ -147,7 +147,7 @@ public final class MemoryServer implements AutoCloseable {
         closeQuietly(() -> {
             try (keeper;
                     Statement statement = keeper.createStatement()) {
-                if (isNew && isOfRun) {
+                if (isNew && (isOfRun || Bridge.data().isInRun())) {
                     statement.execute("SET DB_CLOSE_DELAY 0");
                 }
             }
