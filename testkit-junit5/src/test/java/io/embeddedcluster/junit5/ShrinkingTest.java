@@ -115,7 +115,7 @@ class ShrinkingTest {
     void aTestThatFailsWithoutFaultsIsToldSo() {
         EngineExecutionResults results = Runs.of(AlwaysWrongTestCase.class);
 
-        results.testEvents().assertStatistics(statistics -> statistics.failed(2).aborted(10));
+        results.testEvents().assertStatistics(statistics -> statistics.failed(1).aborted(11));
         assertThat(printed(results))
                 .startsWith("The test fails without any fault")
                 .endsWith("it failed in 10 of 10 runs.");

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
@@ -36,6 +37,17 @@ public final class ClusterAtFailure extends Exception {
         }
     }
 
+    /** Keeps most of a failure away from the console. */
+    public interface Shortening {
+
+        /**
+         * Returns the exception to throw instead of a failure; empty if the console must get the whole failure.
+         *
+         * @param report the whole state of the world
+         */
+        Optional<Throwable> shorten(ExtensionContext test, Throwable failure, String report);
+    }
+
     private ClusterAtFailure(String text) {
         super(text, null, false, false);
     }
@@ -54,6 +66,7 @@ public final class ClusterAtFailure extends Exception {
     static Throwable attachTo(
             Throwable failure, List<Shown<?>> clusters, Optional<ExtensionContext> test, long sinceMicros) {
         if (failure instanceof TestAbortedException
+                || failure instanceof Note
                 || Arrays.stream(failure.getSuppressed()).anyMatch(ClusterAtFailure.class::isInstance)) {
             return failure;
         }
@@ -66,19 +79,34 @@ public final class ClusterAtFailure extends Exception {
                                     .isPresent()
                             ? history.leading()
                             : failure;
-            thrown.addSuppressed(new ClusterAtFailure(test.map(context -> unmarkedFields(failure, clusters, context))
+            String repeat = test.map(context -> unmarkedFields(failure, clusters, context))
                             .orElse("")
                     + "To repeat this run with the same seed: "
                     + new RepeatCommand(System.getProperties())
-                            .of(test.map(ClusterAtFailure::name).orElse(""), options(clusters))
-                    + (isFind ? "" : history.report() + story(world, clusters, String.valueOf(failure.getMessage())))
-                    + test.map(context -> files(context, world, failure, sinceMicros))
-                            .orElse("")));
-            return thrown;
+                            .of(test.map(ClusterAtFailure::name).orElse(""), options(clusters));
+            String story =
+                    isFind ? "" : history.report() + story(world, clusters, String.valueOf(failure.getMessage()));
+            String files = test.map(context -> files(context, world, failure, sinceMicros))
+                    .orElse("");
+            Optional<Throwable> shorter = test.flatMap(context -> shorten(context, thrown, repeat + story + files));
+            // A new exception begins with the findings already.
+            String shown = shorter.isEmpty() ? story : thrown == failure ? history.firstFinding() : "";
+            shorter.orElse(thrown).addSuppressed(new ClusterAtFailure(repeat + shown + files));
+            return shorter.orElse(thrown);
         } catch (RuntimeException | OutOfMemoryError unable) {
             failure.addSuppressed(unable);
             return failure;
         }
+    }
+
+    /** Shortens the failures of all runs of a test template. */
+    public static void shortenWith(ExtensionContext template, Shortening shortening) {
+        template.getStore(NAMESPACE).put(Shortening.class, shortening);
+    }
+
+    private static Optional<Throwable> shorten(ExtensionContext test, Throwable failure, String report) {
+        return Optional.ofNullable(test.getStore(NAMESPACE).get(Shortening.class, Shortening.class))
+                .flatMap(shortening -> shortening.shorten(test, failure, report));
     }
 
     /** A find names its page itself. */

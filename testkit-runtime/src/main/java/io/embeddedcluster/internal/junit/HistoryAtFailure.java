@@ -87,6 +87,11 @@ final class HistoryAtFailure {
         return lines.stream().map(Object::toString).collect(Collectors.joining("\n", "\nThe history shows:\n", ""));
     }
 
+    /** {@return the most serious finding, as one more line of a report; empty if there is no finding} */
+    String firstFinding() {
+        return findings.isEmpty() ? "" : "\nThe history shows: " + findings.get(0);
+    }
+
     /** {@return a failure that begins with the findings, and has the test's own failure as its cause; the same failure if there are none} */
     Throwable leading() {
         String lead = findings.stream()

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Use it instead of {@code @Test}. The test needs a cluster of any system. If a run fails, its exception names the
  * {@link #seed} that repeats its faults. After the last run, the testkit reruns the first failed run with fewer and shorter faults, and
- * prints the smallest schedule that still fails. JUnit reports these reruns as aborted.
+ * prints the smallest schedule that still fails. JUnit reports these reruns, and each further failed run, as aborted. The console
+ * gets only the beginning of the first failure, which names a file with all failures and with the output of all runs.
  *
  * @see io.embeddedcluster.fault.FaultSchedule
  */

@@ -41,10 +41,15 @@ public abstract class ChaosTemplate implements FaultTemplate {
         Retries.repeatFailure(context);
         // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
         RunStart start = new RunStart(declarations, context);
-        Shrinking shrinking = new Shrinking(declarations, context, settings.shrinkLimit());
+        ChaosReport report = ChaosReport.begin(context, settings.runCount());
+        Shrinking shrinking = new Shrinking(declarations, context, settings.shrinkLimit(), report::printAtEnd);
         return Stream.of(settings)
-                .mapMulti((test, junit) ->
-                        start.execute(junit, execution -> provideRuns(context, test, start, shrinking, execution)));
+                .mapMulti((test, junit) -> start.execute(
+                        junit,
+                        execution -> provideRuns(context, test, start, shrinking, run -> {
+                            report.runBegins(run.name());
+                            execution.accept(run);
+                        })));
     }
 
     private static void provideRuns(
@@ -52,7 +57,7 @@ public abstract class ChaosTemplate implements FaultTemplate {
             ChaosSettings settings,
             RunStart start,
             Shrinking shrinking,
-            Consumer<TestTemplateInvocationContext> junit) {
+            Consumer<ChaosRun> junit) {
         FaultCounts counts = new FaultCounts(settings);
         IntStream.rangeClosed(1, settings.runCount())
                 .forEach(number -> junit.accept(new ChaosRun(

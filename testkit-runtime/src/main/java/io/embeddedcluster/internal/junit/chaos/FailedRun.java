@@ -20,6 +20,8 @@ record FailedRun(
         Candidate whole,
         Symptom symptom) {
 
+    private static final int MOST_NAMED_FAULTS = 5;
+
     /**
      * Returns the result of shrinking as text for the user.
      *
@@ -51,8 +53,12 @@ record FailedRun(
                 .collect(Collectors.joining(" and "));
         return "To repeat it, use @Test, add " + seeding + ", and put this around the test's code:\n\n"
                 + faultsInWords.stream()
+                        .limit(MOST_NAMED_FAULTS)
                         .map(fault -> "// fault " + fault + "\n")
                         .collect(Collectors.joining())
+                + (faultsInWords.size() > MOST_NAMED_FAULTS
+                        ? "// and " + (faultsInWords.size() - MOST_NAMED_FAULTS) + " further faults\n"
+                        : "")
                 + "try (Fault smallest = " + schedule.shrunkTo(candidate).code(variable) + ".start()) {\n"
                 + "    // the test's code\n"
                 + "}\n"

@@ -29,6 +29,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
     private final List<ClusterDeclaration<?>> declarations;
     private final ExtensionContext template;
     private final Duration limit;
+    private final Consumer<String> console;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private final Map<Candidate, List<String>> faultsInWords = new HashMap<>();
     private volatile @Nullable FailedRun failedRun;
@@ -39,10 +40,15 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
      *
      * @param limit how long all reruns may take; zero for no reruns
      */
-    Shrinking(List<ClusterDeclaration<?>> declarations, ExtensionContext template, Duration limit) {
+    Shrinking(
+            List<ClusterDeclaration<?>> declarations,
+            ExtensionContext template,
+            Duration limit,
+            Consumer<String> console) {
         this.declarations = declarations;
         this.template = template;
         this.limit = limit;
+        this.console = console;
     }
 
     @Override
@@ -123,7 +129,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
                     "The schedule is not shrunk, because JUnit did not start a rerun: a filter, a condition or the setup prevented it.";
         }
         String method = ChaosTemplate.name(template);
-        System.out.println("@ChaosTest " + method + ", " + failed.name() + ":\n" + text); // many tests have no logger
+        console.accept("@ChaosTest " + method + ", " + failed.name() + ":\n" + text);
         template.publishReportEntry("shrinking", text);
     }
 
