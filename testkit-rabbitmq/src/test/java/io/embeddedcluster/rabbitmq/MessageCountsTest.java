@@ -37,4 +37,38 @@ class MessageCountsTest {
         rabbit.await()
                 .until("the counts are " + expected, () -> data.messageCounts().equals(expected));
     }
+
+    @Test
+    @EmbeddedRabbit
+    void countsAnExpiredMessageOnceThatTheQueueCannotPassOn(RabbitCluster rabbit, Channel channel) throws Exception {
+        channel.queueDeclare(
+                "retry",
+                true,
+                false,
+                false,
+                Map.of(
+                        "x-queue-type",
+                        "quorum",
+                        "x-message-ttl",
+                        1,
+                        "x-overflow",
+                        "reject-publish",
+                        "x-dead-letter-strategy",
+                        "at-least-once",
+                        "x-dead-letter-exchange",
+                        "",
+                        "x-dead-letter-routing-key",
+                        "missing"));
+
+        assertThat(confirmed(channel, "retry", "a coat")).isTrue();
+
+        rabbit.await()
+                .until(
+                        "the message has expired",
+                        () -> new MessageCounts(1, 1, 1)
+                                .equals(ClusterParts.of(rabbit)
+                                        .data()
+                                        .messageCounts()
+                                        .get("queue retry")));
+    }
 }

@@ -55,6 +55,8 @@ public final class MessageLedger implements MessageWatcher {
     /** By the label of each queue that is not temporary. */
     private final Map<String, Long> storedCounts = new TreeMap<>();
 
+    private final Map<String, Long> expiredCounts = new TreeMap<>();
+
     private long confirmedCount;
 
     /** Begins without messages. */
@@ -106,6 +108,7 @@ public final class MessageLedger implements MessageWatcher {
         entry.isStored = true;
         if (queue.ownerId() == 0 && !queue.name().name().startsWith("amq.gen-")) {
             storedCounts.merge(queue.name().label(), 1L, Long::sum);
+            expiredCounts.putIfAbsent(queue.name().label(), 0L);
         }
         if (log.isOn()) {
             QueueEvent sent = new QueueEvent(
@@ -185,6 +188,17 @@ public final class MessageLedger implements MessageWatcher {
         if (log.isOn()) {
             log.add(event(QueueEvent.Kind.ACKNOWLEDGED, queue, message, client, Map.of()));
         }
+    }
+
+    @Override
+    public synchronized void expired(QueueDefinition queue, Envelope message) {
+        book(queue)
+                .flatMap(book -> book.entry(message.id()))
+                .filter(entry -> !entry.hasExpired)
+                .ifPresent(entry -> {
+                    entry.hasExpired = true;
+                    expiredCounts.computeIfPresent(queue.name().label(), (label, count) -> count + 1);
+                });
     }
 
     @Override
@@ -318,7 +332,9 @@ public final class MessageLedger implements MessageWatcher {
                     .flatMap(book -> book.entries().stream())
                     .filter(entry -> entry.isStored)
                     .count();
-            counts.put("queue " + label, new MessageCounts(storedCount, waitingCount));
+            counts.put(
+                    "queue " + label,
+                    new MessageCounts(storedCount, waitingCount, expiredCounts.getOrDefault(label, 0L)));
         });
         return counts;
     }

@@ -30,6 +30,7 @@ final class QueueBook {
         Envelope message;
         boolean isStored;
         boolean isConfirmed;
+        boolean hasExpired;
 
         /** Whether the queue has delivered it without the flag {@code redelivered}. */
         boolean hasHadFirstDelivery;

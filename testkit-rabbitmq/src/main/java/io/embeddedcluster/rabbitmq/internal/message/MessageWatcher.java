@@ -47,6 +47,9 @@ public interface MessageWatcher {
     /** A client has acknowledged a message. */
     void acknowledged(QueueDefinition queue, Envelope message, String client);
 
+    /** The time to live of a message in a queue has ended. Each member of a quorum queue reports this, before the message leaves. */
+    void expired(QueueDefinition queue, Envelope message);
+
     /**
      * A message has left a queue. Each member of a quorum queue reports this.
      *

@@ -10,6 +10,9 @@ public interface QueueEffects extends Promises {
     /** The queue has a new message. Returns this message, whose bytes may have moved to the place where the disk has them. */
     Stored stored(Stored stored);
 
+    /** The time to live of a message has ended. The queue can keep it until other queues have it. */
+    void expired(Envelope message);
+
     /** A message has left the queue. */
     void removed(Stored stored, Removal reason, long nextDeliveryId);
 

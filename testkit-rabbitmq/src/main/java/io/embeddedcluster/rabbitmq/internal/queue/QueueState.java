@@ -243,6 +243,9 @@ public final class QueueState {
 
     /** Gives up a message that is neither ready nor held any more. */
     void remove(Stored stored, Removal reason) {
+        if (reason == Removal.EXPIRED) {
+            effects.expired(stored.message());
+        }
         if (reason.isDeath() && settings.isAtLeastOnce()) {
             transfers.put(stored.position(), new Transfer(stored, reason));
             transferBytes += stored.message().bodyBytes();

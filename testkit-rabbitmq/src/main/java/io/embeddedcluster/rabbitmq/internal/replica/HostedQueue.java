@@ -274,6 +274,11 @@ public abstract sealed class HostedQueue implements QueueEffects permits Classic
     }
 
     @Override
+    public final void expired(Envelope message) {
+        node.watcher().expired(definition, message);
+    }
+
+    @Override
     public void removed(Stored stored, Removal reason, long nextDeliveryId) {
         node.watcher().removed(definition, stored.message(), reason, nextDeliveryId);
     }

@@ -79,7 +79,8 @@ public record UsualState(List<State> samples) {
             return Stream.empty();
         }
         if (usualCount == 0 && own.kind() == Kind.MESSAGES) {
-            return ofCounts(name, own, 0);
+            // An expired message no longer lies aside. Such a queue only delays a retry.
+            return own.expiredCount() < own.count() ? ofCounts(name, own, 0) : Stream.empty();
         }
         Stream<Difference> stuck = own.waitingCount() > 0 && usual.stream().allMatch(place -> place.waitingCount() == 0)
                 ? Stream.of(new Difference(

@@ -36,8 +36,15 @@ public record State(Map<String, Place> places, boolean hasStores) implements Ser
      *
      * @param values fewer than the count if they are not known
      * @param waitingCount the messages that no consumer has confirmed
+     * @param expiredCount the messages that have outlived their time to live
      */
-    public record Place(Kind kind, long count, List<String> values, long waitingCount) implements Serializable {
+    public record Place(Kind kind, long count, List<String> values, long waitingCount, long expiredCount)
+            implements Serializable {
+
+        /** Makes a place in which no message has expired. */
+        public Place(Kind kind, long count, List<String> values, long waitingCount) {
+            this(kind, count, values, waitingCount, 0);
+        }
 
         /** {@return a place of a store} */
         public static Place stored(List<String> values) {
@@ -55,7 +62,8 @@ public record State(Map<String, Place> places, boolean hasStores) implements Ser
                     kind,
                     count + other.count,
                     Stream.concat(values.stream(), other.values.stream()).toList(),
-                    waitingCount + other.waitingCount);
+                    waitingCount + other.waitingCount,
+                    expiredCount + other.expiredCount);
         }
     }
 }

@@ -69,7 +69,8 @@ public final class StateReader {
                         Kind.MESSAGES,
                         count.storedCount(),
                         messages.getOrDefault(withoutKind(name), List.of()),
-                        count.waitingCount())));
+                        count.waitingCount(),
+                        count.expiredCount())));
         steps.stream()
                 .filter(step -> counts.isEmpty()
                         && step.system().equals(member.name())

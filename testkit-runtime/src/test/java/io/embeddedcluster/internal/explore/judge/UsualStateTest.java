@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.record.State.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,16 @@ class UsualStateTest {
                 new UsualState(List.of(table(usual))).differences(table(own), Set.of(), count -> count / 2);
 
         assertThat(differences.stream().map(Difference::harm).toList()).hasToString(harms);
+    }
+
+    @Test
+    void expiredMessageIsNotPutAside() {
+        State none = new State(Map.of(), true);
+        LongFunction<State> retries = expiredCount ->
+                new State(Map.of("queue retry", new Place(Kind.MESSAGES, 2, List.of(), 0, expiredCount)), true);
+
+        assertThat(compare(none, none, retries.apply(2))).isEmpty();
+        assertThat(compare(none, none, retries.apply(1))).endsWith("(moved)");
     }
 
     @Test
