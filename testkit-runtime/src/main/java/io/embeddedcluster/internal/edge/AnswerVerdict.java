@@ -10,6 +10,7 @@ public sealed interface AnswerVerdict extends Verdict
                 Verdict.Drop,
                 Verdict.AnswerWithError,
                 Verdict.Reset,
+                Verdict.LateReset,
                 Verdict.Close {
 
     /** Sends the response unchanged. */

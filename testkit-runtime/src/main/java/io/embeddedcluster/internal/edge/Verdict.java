@@ -133,8 +133,8 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         }
     }
 
-    /** The request is lost as with {@link Drop}, and the client's connection is reset after some time. */
-    record LateReset(Duration time) implements RequestVerdict {
+    /** The request or response is lost as with {@link Drop}, and the client's connection is reset after some time. */
+    record LateReset(Duration time) implements RequestVerdict, AnswerVerdict {
         @Override
         public void carryOut(Actions actions) {
             actions.resetLater(time);

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -15,6 +16,7 @@ import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
 import io.embeddedcluster.internal.listener.EnsembleAddresses;
 import io.embeddedcluster.world.RunningCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,11 +108,26 @@ final class KafkaAdapter extends SystemAdapter {
         if (!nodes.brokers().isEmpty() && can(KafkaCapability.COORDINATOR_FAULTS)) {
             faultTypes.addAll(faults.ofCoordinators().all());
         }
+        if (!nodes.brokers().isEmpty() && engine.hasHistory()) {
+            faultTypes.add(retention());
+        }
         if (can(KafkaCapability.SESSION_FAULTS)) {
             faultTypes.addAll(
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
         }
         return faultTypes;
+    }
+
+    /** The records are gone when the consumer asks again. Only our own brokers have this fault, because it deletes data. */
+    private FaultType retention() {
+        return FaultType.after(
+                        "lose-data",
+                        3,
+                        "the answer was lost, and retention deleted all records before the consumer asked again",
+                        FaultType.anyOf("FETCH"))
+                .decides(new Verdict.LateReset(Duration.ofSeconds(1)))
+                .with(FaultType.Trait.SPARES_INPUT, FaultType.Trait.LOSES_DATA)
+                .does(context -> context.reportTarget(engine.deleteOldMessages()));
     }
 
     @Override

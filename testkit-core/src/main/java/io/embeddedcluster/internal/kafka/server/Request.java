@@ -354,8 +354,19 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
             pending.send(response);
         } else {
             new RequestPassage(host(), this, pending, () -> pending.send(response))
-                    .release(hasNoRecords(message) ? atEdge().inVain() : atEdge());
+                    .release(
+                            isOutOfRange(message)
+                                    ? atEdge().unprepared()
+                                    : hasNoRecords(message) ? atEdge().inVain() : atEdge());
         }
+    }
+
+    private static boolean isOutOfRange(WireMessage response) {
+        return hasNoRecords(response)
+                && response instanceof FetchResponse fetch
+                && fetch.responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(partition -> partition.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code());
     }
 
     /** {@return whether this is the response to a fetch, and is empty} */

@@ -22,7 +22,9 @@ enum Cure {
     RETRY("try again until the work is done, and skip nothing", "work-is-dropped-after-an-error"),
     TIME_OUT("give each call a timeout, and then try again", "a-call-waits-for-ever"),
     SURVIVE("let the consumer go on after an error", "the-application-makes-no-progress"),
-    PREPARE_AGAIN("create groups and load scripts again whenever the server lacks them", "a-server-comes-back-empty"),
+    PREPARE_AGAIN(
+            "create a group, load a script, or reset an offset whenever the server lacks it",
+            "a-server-comes-back-empty"),
     ONE_TRANSACTION(
             "store all work of the call in one transaction, and send its messages from an outbox",
             "a-call-is-half-done");

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Knows whether an application has stopped for good, after a server has come back without its data. The lost data itself explains each other failure.
+ * Knows whether an application has stopped for good, after a server has lost its data. The lost data itself explains each other failure.
  *
  * @param backNanos when the server was back
  */
@@ -20,7 +20,7 @@ record EmptyServer(Steps steps, long backNanos) {
     Optional<Difference> stop() {
         return Stream.concat(refusals(), unreadMessages())
                 .findFirst()
-                .map(words -> new Difference(Difference.Harm.STUCK, "since the server came back empty, " + words));
+                .map(words -> new Difference(Difference.Harm.STUCK, "since the server lost its data, " + words));
     }
 
     private Stream<String> refusals() {
@@ -29,7 +29,7 @@ record EmptyServer(Steps steps, long backNanos) {
                 .filter(refusal -> about(refusal.getKey(), Set.of(RequestRole.RECEIVES, RequestRole.WRITES))
                         .noneMatch(kind -> kind.cameAfter(refusal.getValue())))
                 .map(refusal -> "it refuses " + refusal.getKey()
-                        + ", because the application has not created its group or script again");
+                        + ", because the application still relies on a group, a script or an offset that is gone");
     }
 
     private Stream<String> unreadMessages() {
