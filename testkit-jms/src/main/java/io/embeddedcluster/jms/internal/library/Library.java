@@ -1,7 +1,7 @@
 package io.embeddedcluster.jms.internal.library;
 
+import io.embeddedcluster.internal.library.Jars;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,29 +49,14 @@ public enum Library {
      * @throws IllegalStateException if the class path lacks the artifact
      */
     Jars readBundle(ClassLoader classPath) throws IOException {
-        Jars jars = new Jars();
-        String list = new String(resource(classPath, "META-INF/" + bundle() + "/jars.txt"), StandardCharsets.UTF_8);
-        for (String name : list.strip().split(",", -1)) {
-            if (!jars.add(resource(classPath, name))) {
-                throw new IllegalStateException(name + " is damaged (expected: a new copy of " + bundle() + ")");
-            }
-        }
-        return jars;
+        return Jars.ofBundle(classPath, bundle())
+                .orElseThrow(() -> new IllegalStateException(
+                        "the class path has no " + title + " (expected: the dependency io.embeddedcluster:" + bundle()
+                                + ", or the folder of a release in " + homeSetting() + ")"));
     }
 
     private String bundle() {
         return "testkit-jms-" + name().toLowerCase(Locale.ROOT);
-    }
-
-    private byte[] resource(ClassLoader classPath, String name) throws IOException {
-        try (InputStream contents = classPath.getResourceAsStream(name)) {
-            if (contents == null) {
-                throw new IllegalStateException(
-                        "the class path has no " + title + " (expected: the dependency io.embeddedcluster:" + bundle()
-                                + ", or the folder of a release in " + homeSetting() + ")");
-            }
-            return contents.readAllBytes();
-        }
     }
 
     /**

@@ -1,23 +1,16 @@
 package io.embeddedcluster.jms.internal.library;
 
 import io.embeddedcluster.internal.journal.Log;
+import io.embeddedcluster.internal.library.JarLoader;
+import io.embeddedcluster.internal.library.Jars;
 import io.embeddedcluster.jms.internal.bridge.Broker;
 import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import io.embeddedcluster.jms.internal.bridge.LibraryLog;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLConnection;
-import java.net.URLStreamHandler;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-final class LibraryLoader extends ClassLoader implements LibraryLog {
+final class LibraryLoader extends JarLoader implements LibraryLog {
 
     private static final Log LOGGER = Log.named("io.embeddedcluster.jms.broker");
     private static final String INTERNAL = "io.embeddedcluster.jms.internal.";
@@ -52,11 +45,9 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
     private volatile @Nullable Broker latest;
 
     private LibraryLoader(Library library, Jars jars) {
-        super("embedded-jms-" + library.name().toLowerCase(Locale.ROOT), getPlatformClassLoader());
+        super("embedded-jms-" + library.name().toLowerCase(Locale.ROOT), jars, TESTKIT, INTERNAL);
         this.library = library;
         this.jars = jars;
-        // A test runs with assertions, and a broker in production without them.
-        clearAssertionStatus();
     }
 
     /** {@return the loader of a library, which the caller must {@link #release}} */
@@ -112,17 +103,8 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
     }
 
     @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (name.startsWith(INTERNAL + "bridge.")) {
-            return TESTKIT.loadClass(name);
-        }
-        String file = name.replace('.', '/') + ".class";
-        List<byte[]> found = name.startsWith(INTERNAL) ? ownFile(file) : jars.read(file);
-        if (found.isEmpty()) {
-            throw new ClassNotFoundException(name);
-        }
-        byte[] code = name.equals(CONNECTOR + "Factory") ? withPartnerConnector(found.get(0)) : found.get(0);
-        return defineClass(name, code, 0, code.length);
+    protected byte[] changed(String className, byte[] code) {
+        return className.equals(CONNECTOR + "Factory") ? withPartnerConnector(code) : code;
     }
 
     /** Makes the connector factory of Artemis create a subclass of its connector; {@code PartnerConnector} says why. */
@@ -137,36 +119,11 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
         return "\1\0" + (char) className.length() + className.replace('.', '/');
     }
 
-    private static List<byte[]> ownFile(String name) {
-        try (InputStream contents = TESTKIT.getResourceAsStream(name)) {
-            return contents == null ? List.of() : List.of(contents.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
-    protected @Nullable URL findResource(String name) {
-        Enumeration<URL> all = findResources(name);
-        return all.hasMoreElements() ? all.nextElement() : null;
-    }
-
-    @Override
-    protected Enumeration<URL> findResources(String name) {
-        List<byte[]> found = name.equals(LOG_SERVICE)
+    protected List<byte[]> files(String name) {
+        return name.equals(LOG_SERVICE)
                 ? List.of((INTERNAL + "adapter.BrokerLogs").getBytes(StandardCharsets.UTF_8))
-                : jars.read(name);
-        return Collections.enumeration(
-                found.stream().map(contents -> url(name, contents)).toList());
-    }
-
-    @SuppressWarnings("deprecation") // JDK 17 has no other way to give a URL its handler.
-    private URL url(String name, byte[] contents) {
-        try {
-            return new URL(getName(), "", -1, "/" + name, new Resource(contents));
-        } catch (MalformedURLException e) {
-            throw new UncheckedIOException(e);
-        }
+                : super.files(name);
     }
 
     @Override
@@ -180,31 +137,6 @@ final class LibraryLoader extends ClassLoader implements LibraryLog {
             LOGGER.trace("{}", line, cause.orElse(null));
         } else {
             LOGGER.debug("{}", line, cause.orElse(null));
-        }
-    }
-
-    /** Opens the URL of one file in memory. */
-    private static final class Resource extends URLStreamHandler {
-
-        private final byte[] contents;
-
-        Resource(byte[] contents) {
-            this.contents = contents;
-        }
-
-        @Override
-        protected URLConnection openConnection(URL address) {
-            return new URLConnection(address) {
-                @Override
-                public void connect() {
-                    // The contents are at hand.
-                }
-
-                @Override
-                public InputStream getInputStream() {
-                    return new ByteArrayInputStream(contents);
-                }
-            };
         }
     }
 }

@@ -1,11 +1,14 @@
-package io.embeddedcluster.jms.internal.library;
+package io.embeddedcluster.internal.library;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import java.util.zip.ZipEntry;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @spec https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT sections 4.3.7, 4.3.12 and 4.3.16
  */
-final class Jars {
+public final class Jars {
 
     private static final int END_SIGNATURE = 0x06054b50;
     private static final int END_BYTES = 22;
@@ -32,8 +35,34 @@ final class Jars {
 
     private final Map<String, Entry> entries = new HashMap<>(EXPECTED_FILE_COUNT);
 
+    /**
+     * Reads the jars that an artifact carries, as its file {@code jars.txt} lists them.
+     *
+     * @return empty if the class path lacks the artifact
+     */
+    public static Optional<Jars> ofBundle(ClassLoader classPath, String artifact) throws IOException {
+        Optional<byte[]> list = resource(classPath, "META-INF/" + artifact + "/jars.txt");
+        if (list.isEmpty()) {
+            return Optional.empty();
+        }
+        Jars jars = new Jars();
+        for (String name :
+                new String(list.get(), StandardCharsets.UTF_8).strip().split(",", -1)) {
+            if (!resource(classPath, name).map(jars::add).orElse(false)) {
+                throw new IllegalStateException(name + " is damaged (expected: a new copy of " + artifact + ")");
+            }
+        }
+        return Optional.of(jars);
+    }
+
+    static Optional<byte[]> resource(ClassLoader classPath, String name) throws IOException {
+        try (InputStream contents = classPath.getResourceAsStream(name)) {
+            return contents == null ? Optional.empty() : Optional.of(contents.readAllBytes());
+        }
+    }
+
     /** Adds the files of a jar, and returns false if the bytes are no jar. */
-    boolean add(byte[] jar) {
+    public boolean add(byte[] jar) {
         try {
             int end = jar.length - END_BYTES;
             while (int32(jar, end) != END_SIGNATURE) {
@@ -52,7 +81,7 @@ final class Jars {
     }
 
     /** {@return the contents of all files with this name, in the order of the jars} */
-    List<byte[]> read(String name) {
+    public List<byte[]> read(String name) {
         List<byte[]> contents = new ArrayList<>(1);
         for (Entry entry = entries.get(name); entry != null; entry = entry.earlier) {
             contents.add(0, entry.contents(name));
@@ -95,7 +124,7 @@ final class Jars {
                 inflater.inflate(contents);
                 return contents;
             } catch (DataFormatException e) {
-                throw new IllegalStateException("the file " + name + " of the broker's library is damaged", e);
+                throw new IllegalStateException("the file " + name + " of a library is damaged", e);
             } finally {
                 inflater.end();
             }
