@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
-import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
@@ -23,7 +22,6 @@ import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
 import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
-import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.ServerMode;
 import io.embeddedcluster.internal.zookeeper.config.QuorumName;
 import java.time.Duration;
@@ -46,17 +44,11 @@ public final class EmbeddedNodes {
 
     private static final Log LOGGER = Log.of(EmbeddedNodes.class);
 
-    /** The share of the heap that the records of all brokers may take. The test and requests in flight need the rest. */
-    private static final double SHARE_OF_HEAP = 0.5;
-
-    /** The ensemble needs little space, and must go on if the disks of the brokers are full. */
-    private static final DiskPolicy QUORUM_DISK = new DiskPolicy(DiskSpace.unlimited(), false);
-
     private final ClusterPlan plan;
     private final NodeSpecs specs;
     private final LiveNodes live;
     private final Recording recording;
-    private final DiskPolicy brokerDisk = new DiskPolicy(shareOfHeap(), true);
+    private final DiskPolicy brokerDisk = DiskPolicies.ofBrokers();
     private final AcknowledgementLedger ledger = new AcknowledgementLedger();
     private final ZxidLedger zxids = new ZxidLedger();
     private final List<ClusterObserver> observers = List.of(ledger, zxids);
@@ -71,17 +63,6 @@ public final class EmbeddedNodes {
         this.specs = new NodeSpecs(plan, seed); // checks all configs before anything starts
         this.live = new LiveNodes(seed);
         this.recording = new Recording(live.journal()::tick);
-    }
-
-    private static DiskSpace shareOfHeap() {
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        return new DiskSpace(
-                (long) (heapBytes * SHARE_OF_HEAP),
-                () -> LOGGER.warn(
-                        "the disks of the brokers are full: their data is in the heap of this JVM, which has {} MB."
-                                + " Clients get KAFKA_STORAGE_ERROR now. Give the JVM a larger heap (-Xmx), write less, or set"
-                                + " retention.bytes for the topics",
-                        heapBytes >> 20));
     }
 
     /**
@@ -195,7 +176,7 @@ public final class EmbeddedNodes {
         return live.add(
                 QuorumName.of(id),
                 port(plan.quorumPortBase(), id),
-                QUORUM_DISK,
+                DiskPolicies.OF_QUORUM,
                 host -> new QuorumProgram(specs.quorumServer(id, quorumAddresses(), host, observers, sessions.holds())
                         .showTo(() -> new QuorumRecorder(recording, host.name().value()))));
     }
@@ -392,11 +373,6 @@ public final class EmbeddedNodes {
     /** {@return the sessions of the ensemble} */
     public EnsembleSessions sessions() {
         return sessions;
-    }
-
-    /** {@return the tree of znodes as text, from the quorum node with the highest zxid; empty if no quorum node answers} */
-    public Optional<String> znodes() {
-        return EnsembleSessions.bestInformed(quorum, "show its znodes", QuorumServer::znodes);
     }
 
     /** {@return the node id of the quorum node that leads and serves; empty if there is none} */

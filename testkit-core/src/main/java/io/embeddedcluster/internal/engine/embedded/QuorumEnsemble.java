@@ -69,7 +69,7 @@ final class QuorumEnsemble implements Ensemble {
 
     @Override
     public Optional<String> znodes() {
-        return running.znodes();
+        return EnsembleSessions.bestInformed(running.quorum(), "show its znodes", QuorumServer::znodes);
     }
 
     @Override
