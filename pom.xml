@@ -167,6 +167,11 @@
       </dependency>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-schema-registry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-redis</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -761,6 +766,7 @@
         <module>build-support/testkit-toy</module>
         <module>testkit-bom</module>
         <module>testkit-junit5</module>
+        <module>testkit-schema-registry</module>
         <module>testkit-spring</module>
         <module>testkit-examples</module>
         <module>testkit-redis</module>

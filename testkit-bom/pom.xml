@@ -46,6 +46,11 @@
       </dependency>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-schema-registry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-redis</artifactId>
         <version>${project.version}</version>
       </dependency>

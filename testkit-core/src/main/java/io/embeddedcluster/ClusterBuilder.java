@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
+import io.embeddedcluster.internal.engine.kafka.RegistryPlan;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +29,8 @@ public final class ClusterBuilder {
     private final List<String> extraListeners = new ArrayList<>();
     private final Map<String, String> users = new LinkedHashMap<>();
     private final Map<String, List<String>> acls = new LinkedHashMap<>();
+    private boolean hasSchemaRegistry;
+    private final Map<String, String> schemaRegistryConfig = new LinkedHashMap<>();
     private boolean hasHistory;
     private long seed;
     private long defaultSeed;
@@ -224,6 +227,22 @@ public final class ClusterBuilder {
     }
 
     /**
+     * Decides whether the cluster has a {@linkplain Cluster#schemaRegistry() schema registry}. It needs the module {@code testkit-schema-registry}.
+     *
+     * @param isWanted false by default
+     */
+    public ClusterBuilder schemaRegistry(boolean isWanted) {
+        hasSchemaRegistry = isWanted;
+        return this;
+    }
+
+    /** Sets a config of the schema registry, for example {@code schema.compatibility.level}. */
+    public ClusterBuilder schemaRegistryConfig(String key, String value) {
+        schemaRegistryConfig.put(key, value);
+        return this;
+    }
+
+    /**
      * Gives broker <i>n</i> the port base + n. Its first extra listener has base + 100 + n, and so on.
      *
      * @param base 0, the default, for random ports; or 1023 to 65,000
@@ -245,7 +264,7 @@ public final class ClusterBuilder {
 
     /** {@return whether a node has a fixed port, so that only one such cluster can run at a time} */
     public boolean hasFixedPorts() {
-        return brokerPortBase != 0 || quorumPortBase != 0;
+        return brokerPortBase != 0 || quorumPortBase != 0 || schemaRegistryConfig.containsKey("port");
     }
 
     /**
@@ -312,6 +331,7 @@ public final class ClusterBuilder {
                 quorumConfig,
                 kafkaVersion,
                 new ClientAccess(security.name(), extraListeners, users, acls),
+                new RegistryPlan(hasSchemaRegistry, schemaRegistryConfig),
                 seed != 0 ? seed : defaultSeed,
                 brokerPortBase,
                 quorumPortBase);

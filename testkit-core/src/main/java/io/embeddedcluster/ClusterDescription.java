@@ -67,6 +67,9 @@ final class ClusterDescription {
         for (Broker broker : cluster.brokers()) {
             text.append(line(broker, can(engine, KafkaCapability.METADATA) ? role(broker, metadata) : ""));
         }
+        cluster.nodes().stream()
+                .filter(SchemaRegistry.class::isInstance)
+                .forEach(registry -> text.append(line(registry, "")));
         List<String> partitions = metadata.topics().values().stream()
                 .filter(topic -> !isInternal(topic))
                 .flatMap(topic -> topic.partitions().stream().map(partition -> line(topic, partition)))

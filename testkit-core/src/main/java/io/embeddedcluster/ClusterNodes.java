@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.fault.kafka.KafkaNodes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -53,6 +54,17 @@ final class ClusterNodes implements KafkaNodes {
     @Override
     public List<QuorumNode> quorum() {
         return List.copyOf(quorum);
+    }
+
+    @Override
+    public Optional<SchemaRegistry> registry() {
+        return engine.registry().map(registry -> new SchemaRegistry(engine, registry));
+    }
+
+    SchemaRegistry requireRegistry() {
+        return registry()
+                .orElseThrow(() -> new IllegalStateException(
+                        "the cluster has no schema registry (expected: schemaRegistry = true)"));
     }
 
     /**
@@ -109,6 +121,7 @@ final class ClusterNodes implements KafkaNodes {
         Stream.concat(cluster.quorum().stream().filter(absent::contains), started.stream())
                 .filter(node -> !node.isRunning())
                 .forEach(Node::start);
+        registry().filter(absent::contains).filter(node -> !node.isRunning()).ifPresent(Node::start);
         started.forEach(cluster.await()::registered);
         if (!started.isEmpty()) {
             cluster.await()

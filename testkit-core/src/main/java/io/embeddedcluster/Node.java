@@ -15,7 +15,7 @@ import io.embeddedcluster.internal.fault.NodeHandle;
  * <p>Threading: as {@link ClusterNode}. A method returns when the change is made. The other nodes may notice later: {@link Cluster#await()}
  * waits for that.
  */
-public abstract sealed class Node implements ClusterNode permits Broker, QuorumNode {
+public abstract sealed class Node implements ClusterNode permits Broker, QuorumNode, SchemaRegistry {
 
     private final Engine engine;
     private final NodeHandle handle;

@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.engine.embedded.EmbeddedEngine;
 import io.embeddedcluster.internal.engine.embedded.EmbeddedNodes;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.RegistryPlan;
 import io.embeddedcluster.internal.zookeeper.QuorumServer;
 import io.embeddedcluster.internal.zookeeper.StateEditor;
 import java.util.List;
@@ -183,8 +184,8 @@ class EnsembleCheckTest {
     private record ClusterAndItsInside(Cluster cluster, EmbeddedNodes running) implements AutoCloseable {
 
         private static ClusterAndItsInside start() {
-            EmbeddedNodes running = EmbeddedNodes.start(
-                    new ClusterPlan(0, 1, 3, 0, "", List.of(), Map.of(), Map.of(), "", ClientAccess.OPEN, 0, 0, 0));
+            EmbeddedNodes running = EmbeddedNodes.start(new ClusterPlan(
+                    0, 1, 3, 0, "", List.of(), Map.of(), Map.of(), "", ClientAccess.OPEN, RegistryPlan.NONE, 0, 0, 0));
             return new ClusterAndItsInside(new Cluster(new EmbeddedEngine(running)), running);
         }
 

@@ -21,6 +21,7 @@ import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fault.Reaction;
 import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.fault.Triggered;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
@@ -79,6 +80,7 @@ class ReferenceTest {
             RequestFaults.class,
             KafkaRequestFaults.class,
             ZooKeeperRequestFaults.class,
+            SchemaRegistryRequestFaults.class,
             CrashPoints.class,
             DiskFaults.class,
             ClockFaults.class,

@@ -5,6 +5,7 @@ import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
+import io.embeddedcluster.internal.engine.kafka.RegistryPlan;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.KeyValues;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
@@ -57,6 +58,9 @@ final class AnnotatedClusters {
                         names(annotation.extraListeners()),
                         passwords(annotation.users()),
                         acls(annotation.users())),
+                new RegistryPlan(
+                        annotation.schemaRegistry(),
+                        KeyValues.parse("schemaRegistryConfig", annotation.schemaRegistryConfig())),
                 annotation.seed() != 0 ? annotation.seed() : unlessSaid.seed(),
                 0,
                 0);

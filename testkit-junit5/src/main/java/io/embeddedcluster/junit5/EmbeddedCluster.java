@@ -96,6 +96,12 @@ public @interface EmbeddedCluster {
     /** {@return configs of all quorum nodes, each as {@code key=value}, named as in ZooKeeper's {@code zoo.cfg}} */
     String[] quorumConfig() default {};
 
+    /** {@return whether the cluster has a schema registry; this needs the module {@code testkit-schema-registry}} */
+    boolean schemaRegistry() default false;
+
+    /** {@return configs of the schema registry, each as {@code key=value}} */
+    String[] schemaRegistryConfig() default {};
+
     /**
      * {@return the release of Kafka that clients see: {@code 2.8}, {@code 3.3}, {@code 3.6}, {@code 3.9}, or {@code 4.0} to {@code 4.4},
      * which is the default. The brokers offer only the APIs, versions and features of this release.}

@@ -21,6 +21,15 @@ public interface NodeFaults {
     ZooKeeperRequestFaults request(ZooKeeperRequest request);
 
     /**
+     * Selects one kind of request from clients to a schema registry.
+     *
+     * @throws IllegalArgumentException if the node is not a schema registry
+     */
+    default SchemaRegistryRequestFaults request(SchemaRegistryRequest request) {
+        throw LaterMethod.missingIn(this, "request");
+    }
+
+    /**
      * Selects the watch events that quorum nodes send to clients.
      *
      * @throws IllegalArgumentException if the node is not a quorum node

@@ -69,14 +69,16 @@ public record KafkaClusterSpec(
         topics.forEach(cluster::createTopic);
     }
 
-    /** Deletes the groups without members and all topics except the internal ones, and forgets the history. */
+    /** Deletes the groups without members, the schemas, and all topics except the internal ones. Also forgets the history. */
     @Override
     public void empty(Cluster cluster) {
-        ((KafkaEngine) ClusterParts.of(cluster).engine()).groups().deleteUnused();
+        KafkaEngine kafka = (KafkaEngine) ClusterParts.of(cluster).engine();
+        kafka.groups().deleteUnused();
         cluster.topics().stream()
                 .map(TopicView::name)
                 .filter(name -> !name.startsWith("__"))
                 .forEach(cluster::deleteTopic);
+        kafka.renewRegistry();
         ClusterParts.of(cluster).recordedHistory().ifPresent(History::clear);
         ClusterParts.of(cluster).engine().effects().clear(); // an engine without a history has effects too
     }
@@ -91,6 +93,7 @@ public record KafkaClusterSpec(
                     .observers(plan.observers())
                     .kafkaVersion(plan.kafkaVersion())
                     .security(SecurityProtocol.valueOf(plan.access().protocol()))
+                    .schemaRegistry(plan.registry().isWanted())
                     .history(hasHistory)
                     .seed(plan.seed())
                     .engine(engine)
@@ -106,6 +109,7 @@ public record KafkaClusterSpec(
             plan.access().acls().forEach((user, acls) -> acls.forEach(acl -> builder.acl(user, acl)));
             plan.brokerConfig().forEach(builder::brokerConfig);
             plan.quorumConfig().forEach(builder::quorumConfig);
+            plan.registry().config().forEach(builder::schemaRegistryConfig);
             return builder.start();
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);

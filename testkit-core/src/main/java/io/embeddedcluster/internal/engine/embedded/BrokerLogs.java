@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.judge.check.LogContent;
 import io.embeddedcluster.internal.judge.check.ReplicaLog;
-import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.replication.ReplicaStatus;
 import java.nio.ByteBuffer;
@@ -70,7 +69,7 @@ final class BrokerLogs {
     /** Deletes the committed records of the application's topics. Returns false if a leader does not answer or refuses. */
     boolean deleteRecords(ClusterMetadata metadata) {
         return metadata.topics().values().stream()
-                .filter(topic -> !TopicName.isInternal(topic.name()))
+                .filter(ClusterMetadata.Topic::isOfApplication)
                 .allMatch(topic -> topic.partitions().stream()
                         .allMatch(partition -> partition.leader().stream()
                                 .anyMatch(leader ->

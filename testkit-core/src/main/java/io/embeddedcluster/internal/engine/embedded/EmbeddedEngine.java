@@ -21,6 +21,7 @@ import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
+import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
 import io.embeddedcluster.internal.engine.kafka.TrustedFile;
@@ -86,7 +87,22 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public List<NodeControl> nodes() {
-        return Stream.concat(brokers.stream(), quorum.stream()).toList();
+        return Stream.of(brokers.stream(), quorum.stream(), registry().map(Registry::node).stream())
+                .<NodeControl>flatMap(some -> some)
+                .toList();
+    }
+
+    @Override
+    public Optional<Registry> registry() {
+        return running.registry();
+    }
+
+    @Override
+    public void renewRegistry() {
+        registry().ifPresent(registry -> {
+            running.createTopicOfRegistry();
+            registry.forget();
+        });
     }
 
     @Override

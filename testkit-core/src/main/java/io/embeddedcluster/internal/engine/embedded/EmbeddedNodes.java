@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeProgram;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -56,11 +58,15 @@ public final class EmbeddedNodes {
     private final List<NodeSlot<QuorumProgram>> quorum = new CopyOnWriteArrayList<>();
     private volatile @Nullable TrustStoreFile trustStore;
     private volatile Optional<TokenIssuer> issuer = Optional.empty();
+    private volatile Optional<Registry> registry = Optional.empty();
     private final EnsembleSessions sessions = new EnsembleSessions(quorum);
 
     private EmbeddedNodes(ClusterPlan plan, long seed) {
         this.plan = plan;
         this.specs = new NodeSpecs(plan, seed); // checks all configs before anything starts
+        if (plan.registry().isWanted()) {
+            RegistryProvider.find().requireValid(plan.registry().config());
+        }
         this.live = new LiveNodes(seed);
         this.recording = new Recording(live.journal()::tick);
     }
@@ -131,6 +137,10 @@ public final class EmbeddedNodes {
                 new BrokerAcls(this).add(specs.acls());
             }
         }
+        if (plan.registry().isWanted()) {
+            createTopicOfRegistry();
+            addRegistry(plan.registry().config());
+        }
         live.markUp();
         LOGGER.info(
                 "cluster of {} brokers and {} quorum nodes is up: bootstrap.servers={} quorum.connect={} seed={}",
@@ -139,6 +149,22 @@ public final class EmbeddedNodes {
                 addresses(brokers.values()),
                 quorumConnectString(),
                 live.seed());
+    }
+
+    void createTopicOfRegistry() {
+        createTopic(RegistryProvider.find().topic(brokers.size()));
+    }
+
+    /** Starts the schema registry. Its clients wait until it has read its topic. */
+    Registry addRegistry(Map<String, String> config) {
+        Registry added = RegistryProvider.find().add(live, config, this::brokerIds);
+        registry = Optional.of(added);
+        added.node().start();
+        return added;
+    }
+
+    Optional<Registry> registry() {
+        return registry;
     }
 
     private NodeSlot<BrokerProgram> brokerSlot(int id) {

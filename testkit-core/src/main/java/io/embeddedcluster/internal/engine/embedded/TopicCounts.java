@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
-import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import java.util.ArrayList;
@@ -58,7 +57,7 @@ record TopicCounts(BrokerLogs logs, Groups groups) {
                 groups.groups().stream().map(this::finishedOffsets).toList();
         Map<String, MessageCounts> counts = new TreeMap<>();
         for (ClusterMetadata.Topic topic : metadata.topics().values()) {
-            if (!TopicName.isInternal(topic.name())) {
+            if (topic.isOfApplication()) {
                 List<Contents> partitions = topic.partitions().stream()
                         .flatMap(partition -> read(topic.name(), partition).stream())
                         .toList();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.kafka.model.TopicName;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
@@ -47,6 +48,11 @@ public record ClusterMetadata(
         /** Copies the list. */
         public Topic {
             partitions = List.copyOf(partitions);
+        }
+
+        /** {@return false for the topics of coordinators and of the schema registry} */
+        public boolean isOfApplication() {
+            return !TopicName.isInternal(name) && !name.equals(Registry.TOPIC);
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
  * @param quorumConfig configs of quorum nodes; the key is the name
  * @param kafkaVersion the release of Kafka that clients see; empty for the one that the engine has
  * @param access how clients connect to the brokers
+ * @param registry the schema registry
  * @param seed the seed of all random numbers; 0 for a random seed
  * @param brokerPortBase broker n listens on port base + n, and each further listener {@value #LISTENER_PORT_DISTANCE} ports higher; 0 for
  *     random ports
@@ -39,6 +40,7 @@ public record ClusterPlan(
         Map<String, String> quorumConfig,
         String kafkaVersion,
         ClientAccess access,
+        RegistryPlan registry,
         long seed,
         int brokerPortBase,
         int quorumPortBase) {
@@ -106,6 +108,7 @@ public record ClusterPlan(
         requireValues("brokerConfig", brokerConfig);
         requireValues("quorumConfig", quorumConfig);
         access.requireValid();
+        requireValidRegistry();
         if (brokers == 0 && !topics.isEmpty()) {
             throw new IllegalArgumentException("brokers: 0, but topics are asked for (expected: at least 1 broker)");
         }
@@ -127,6 +130,18 @@ public record ClusterPlan(
                 throw new IllegalArgumentException("topic " + topic.name() + ": replicationFactor: "
                         + topic.replicationFactor() + " (expected: 1 to " + brokers + ", the number of brokers)");
             }
+        }
+    }
+
+    private void requireValidRegistry() {
+        requireValues("schemaRegistryConfig", registry.config());
+        if (!registry.isWanted() && !registry.config().isEmpty()) {
+            throw new IllegalArgumentException("schemaRegistry: false, but schemaRegistryConfig: "
+                    + ShownConfigs.all(registry.config()) + " (expected: schemaRegistry = true)");
+        }
+        if (registry.isWanted() && brokers == 0) {
+            throw new IllegalArgumentException(
+                    "brokers: 0, but schemaRegistry: true (expected: at least 1 broker, which stores the schemas)");
         }
     }
 

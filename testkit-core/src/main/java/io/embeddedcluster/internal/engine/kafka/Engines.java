@@ -76,6 +76,10 @@ public final class Engines {
             throw new IllegalArgumentException("kafkaVersion: " + plan.kafkaVersion()
                     + " (expected: none, because the servers of engine " + name + " have a version of their own)");
         }
+        if (plan.registry().isWanted() && !name.equals(EMBEDDED)) {
+            throw new IllegalArgumentException(
+                    "schemaRegistry: true on engine " + name + " (expected: the engine " + EMBEDDED + ")");
+        }
         List<EngineProvider> providers = providers();
         requireKnown(settings.keySet(), settingNames(providers));
         EngineProvider provider = provider(name, providers);

@@ -28,6 +28,14 @@ public interface KafkaEngine extends Engine {
      */
     List<QuorumNodeControl> quorum();
 
+    /** {@return the schema registry, if the cluster has one} */
+    default Optional<Registry> registry() {
+        return Optional.empty();
+    }
+
+    /** Gives the schema registry a new topic and an empty memory, after all topics were deleted. */
+    default void renewRegistry() {}
+
     /** Starts one more broker, and returns when it is registered. */
     NodeControl addBroker();
 

@@ -24,7 +24,8 @@ public final class KafkaVocabulary implements Vocabulary {
             log-restarted log-set-aside log-truncated malformed-request member-expel member-expelled member-left producer-fence
             offset-lookup-failed old-segments-deleted quorum-not-serving quorum-read-only quorum-remark
             quorum-serving quota-removed quota-set records-archived records-released replicas-changed request-refused response-too-long
-            sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
+            registry-configured registry-loaded registry-record-skipped registry-refused schema-deleted schema-registered
+                sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
             token-refused topic-created topic-deleted topic-not-created transaction-aborted transaction-time-out user-added
             user-credential-changed user-password-changed user-removed weak-producer zk-connection-lost
             zk-session-expired znode-malformed znode-refused

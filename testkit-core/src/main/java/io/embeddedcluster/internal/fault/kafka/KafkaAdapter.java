@@ -90,6 +90,9 @@ final class KafkaAdapter extends SystemAdapter {
 
     @Override
     public Optional<Translator> translator(String node, Map<String, Integer> ports) {
+        if (nodes.registry().filter(registry -> registry.name().equals(node)).isPresent()) {
+            return Optional.empty();
+        }
         if (nodes.quorum().stream().anyMatch(server -> server.name().equals(node))) {
             return Optional.of(new EnsembleAddresses(otherPorts(nodes.quorum(), ports)));
         }
@@ -114,6 +117,9 @@ final class KafkaAdapter extends SystemAdapter {
         if (can(KafkaCapability.SESSION_FAULTS)) {
             faultTypes.addAll(
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
+        }
+        if (nodes.registry().isPresent()) {
+            faultTypes.addAll(RegistryRequests.faultTypes());
         }
         return faultTypes;
     }

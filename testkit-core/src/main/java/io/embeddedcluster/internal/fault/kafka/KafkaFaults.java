@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.BrokerBug;
+import io.embeddedcluster.fault.DiskFaults;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
@@ -13,6 +14,7 @@ import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.internal.fault.EventReaction;
@@ -50,6 +52,15 @@ public class KafkaFaults extends FaultInjector implements Faults {
     @Override
     public NodeFaults on(FaultTarget node) {
         return new KafkaNodeFaults(engine, active, Set.of(nodeName(node)));
+    }
+
+    @Override
+    public DiskFaults disk(FaultTarget node) {
+        if (nodes.registry().filter(node::equals).isPresent()) {
+            throw new IllegalArgumentException(
+                    node.name() + " uses no disk (expected: a broker, which stores the topic " + Registry.TOPIC + ")");
+        }
+        return super.disk(node);
     }
 
     @Override

@@ -4,11 +4,14 @@ import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.KafkaRequestFaults;
 import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.fault.NodeFaults;
+import io.embeddedcluster.fault.SchemaRegistryRequest;
+import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
 import io.embeddedcluster.fault.ZooKeeperRequest;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.NodeInjector;
 import java.util.List;
@@ -35,6 +38,12 @@ final class KafkaNodeFaults extends NodeInjector implements NodeFaults {
         engine.require(KafkaCapability.ZOOKEEPER, "a fault on " + request + " requests of ZooKeeper clients");
         requireAll(engine.quorum(), "quorum node");
         return new ZooKeeperRequests(request, requests(request.name(), ZooKeeperRequests.operations(request)));
+    }
+
+    @Override
+    public SchemaRegistryRequestFaults request(SchemaRegistryRequest request) {
+        requireAll(engine.registry().map(Registry::node).stream().toList(), "schema registry");
+        return new RegistryRequests(request, requests(request.name(), Set.of(Registry.api(request))));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.ClusterNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -14,6 +15,9 @@ public interface KafkaNodes {
 
     /** {@return the quorum nodes, sorted by node id; an empty list if the brokers use an external ensemble} */
     List<? extends ClusterNode> quorum();
+
+    /** {@return the schema registry, if the cluster has one} */
+    Optional<? extends ClusterNode> registry();
 
     /** Starts these nodes unless they run already, and returns when they take part in the cluster. */
     void restart(List<? extends ClusterNode> absent);
@@ -29,6 +33,8 @@ public interface KafkaNodes {
 
     /** {@return all nodes} */
     default List<ClusterNode> all() {
-        return Stream.<ClusterNode>concat(brokers().stream(), quorum().stream()).toList();
+        return Stream.of(brokers().stream(), quorum().stream(), registry().stream())
+                .<ClusterNode>flatMap(some -> some)
+                .toList();
     }
 }

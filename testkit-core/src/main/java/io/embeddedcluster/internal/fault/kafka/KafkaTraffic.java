@@ -64,7 +64,9 @@ public final class KafkaTraffic extends SystemTraffic {
                         ? RequestRole.WRITES
                         : CONFIRMING.contains(api)
                                 ? RequestRole.CONFIRMS
-                                : ZNODE_READS.contains(api) ? RequestRole.READS : RequestRole.NONE;
+                                : ZNODE_READS.contains(api)
+                                        ? RequestRole.READS
+                                        : RegistryRequests.role(api).orElse(RequestRole.NONE);
         };
     }
 
@@ -74,6 +76,7 @@ public final class KafkaTraffic extends SystemTraffic {
                 "org.apache.kafka.clients.",
                 "org.apache.zookeeper.",
                 "org.apache.curator.",
+                "io.confluent.kafka.",
                 "org.springframework.kafka.core.");
     }
 

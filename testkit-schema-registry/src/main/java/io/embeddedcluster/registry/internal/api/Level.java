@@ -1,0 +1,54 @@
+package io.embeddedcluster.registry.internal.api;
+
+import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
+import io.embeddedcluster.registry.internal.store.Content;
+import io.embeddedcluster.registry.internal.store.Resolver;
+import io.embeddedcluster.registry.internal.store.Version;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Says which versions of a subject must be able to read the data of which other versions. */
+public enum Level {
+    NONE,
+    /** The new schema reads the data of the latest version. */
+    BACKWARD,
+    BACKWARD_TRANSITIVE,
+    /** The latest version reads the data of the new schema. */
+    FORWARD,
+    FORWARD_TRANSITIVE,
+    /** Both directions. */
+    FULL,
+    FULL_TRANSITIVE;
+
+    /**
+     * Returns the reasons why a new schema is incompatible; an empty list if it is compatible.
+     *
+     * @param earlier the versions of the subject, oldest first; only a transitive level looks at all of them
+     */
+    List<String> obstacles(Content candidate, List<Version> earlier, Resolver resolver) {
+        int from = name().endsWith("_TRANSITIVE") ? 0 : Math.max(0, earlier.size() - 1);
+        List<Version> compared = this == NONE ? List.of() : earlier.subList(from, earlier.size());
+        List<String> obstacles = new ArrayList<>();
+        for (Version version : compared) {
+            if (version.content().type().equals(candidate.type())) {
+                compare(resolver.parse(candidate), version, resolver.parse(version.content()), obstacles);
+            } else {
+                obstacles.add(
+                        version + " has the schemaType " + version.content().type() + ", and not " + candidate.type());
+            }
+        }
+        return obstacles;
+    }
+
+    private void compare(ParsedSchema candidate, Version version, ParsedSchema old, List<String> obstacles) {
+        if (!name().startsWith("FORWARD")) {
+            candidate
+                    .obstaclesToReading(old)
+                    .forEach(reason -> obstacles.add("the new schema cannot read data of " + version + ": " + reason));
+        }
+        if (!name().startsWith("BACKWARD")) {
+            old.obstaclesToReading(candidate)
+                    .forEach(reason -> obstacles.add(version + " cannot read data of the new schema: " + reason));
+        }
+    }
+}

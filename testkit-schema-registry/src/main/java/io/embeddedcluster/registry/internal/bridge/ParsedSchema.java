@@ -1,0 +1,24 @@
+package io.embeddedcluster.registry.internal.bridge;
+
+import java.util.List;
+import java.util.Optional;
+
+/** A valid schema. Immutable. */
+public interface ParsedSchema {
+
+    /** {@return the schema as the registry stores it} Two schemas are the same if their texts and references are equal. */
+    String text();
+
+    /** {@return a {@link #text} in which the order of properties, fields and imports does not depend on the author} */
+    String normalizedText();
+
+    /** {@return the schema in the form that the parameter {@code format} of a request names; empty if this language lacks the form} */
+    Optional<String> textAs(String form);
+
+    /**
+     * Returns the reasons why this schema cannot read all data of another schema in the same language; an empty list if it can.
+     *
+     * @throws RegistryException if the rules cannot judge a difference
+     */
+    List<String> obstaclesToReading(ParsedSchema writer);
+}

@@ -1,0 +1,122 @@
+package io.embeddedcluster.registry.internal.format.protobuf;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a reader's file reads the data of a writer's file. Messages are matched by name, and fields by number.
+ *
+ * @spec https://protobuf.dev/programming-guides/proto3/#updating
+ */
+final class ProtobufComparison {
+
+    /** The types of one group have the same form on the wire. */
+    private static final List<Set<FieldDescriptor.Type>> GROUPS = List.of(
+            Set.of(
+                    FieldDescriptor.Type.INT32,
+                    FieldDescriptor.Type.INT64,
+                    FieldDescriptor.Type.UINT32,
+                    FieldDescriptor.Type.UINT64,
+                    FieldDescriptor.Type.BOOL,
+                    FieldDescriptor.Type.ENUM),
+            Set.of(FieldDescriptor.Type.SINT32, FieldDescriptor.Type.SINT64),
+            Set.of(FieldDescriptor.Type.FIXED32, FieldDescriptor.Type.SFIXED32),
+            Set.of(FieldDescriptor.Type.FIXED64, FieldDescriptor.Type.SFIXED64),
+            Set.of(FieldDescriptor.Type.STRING, FieldDescriptor.Type.BYTES));
+
+    private final List<String> obstacles = new ArrayList<>();
+    private final Set<List<Descriptor>> compared = new LinkedHashSet<>();
+
+    List<String> obstacles(FileDescriptor reader, FileDescriptor writer) {
+        if (!reader.getPackage().equals(writer.getPackage())) {
+            return List.of("the package is '" + reader.getPackage() + "' for the reader, and '" + writer.getPackage()
+                    + "' for the writer");
+        }
+        compareMessages(reader::findMessageTypeByName, writer.getMessageTypes());
+        return obstacles;
+    }
+
+    private void compareMessages(Function<String, @Nullable Descriptor> ofReader, List<Descriptor> ofWriter) {
+        for (Descriptor written : ofWriter) {
+            Descriptor read = ofReader.apply(written.getName());
+            if (written.getOptions().getMapEntry()) {
+                continue; // It belongs to its field.
+            }
+            if (read == null) {
+                obstacles.add("the reader lacks the message " + written.getFullName());
+            } else {
+                compareFields(read, written);
+                compareMessages(read::findNestedTypeByName, written.getNestedTypes());
+            }
+        }
+    }
+
+    private void compareFields(Descriptor reader, Descriptor writer) {
+        if (!compared.add(List.of(reader, writer))) {
+            return;
+        }
+        for (FieldDescriptor written : writer.getFields()) {
+            FieldDescriptor read = reader.findFieldByNumber(written.getNumber());
+            if (written.getRealContainingOneof() != null && (read == null || read.getRealContainingOneof() == null)) {
+                refuse(written, "has left its oneof");
+            } else if (written.isRequired() != (read != null && read.isRequired())) {
+                refuse(written, "is required on only one side");
+            } else if (read != null) {
+                compareTypes(read, written);
+            }
+        }
+        reader.getFields().stream()
+                .filter(read -> read.isRequired() && writer.findFieldByNumber(read.getNumber()) == null)
+                .forEach(read -> refuse(read, "is required on only one side"));
+        reader.getRealOneofs().forEach(oneOf -> compareOneOf(oneOf, writer));
+    }
+
+    private void compareTypes(FieldDescriptor read, FieldDescriptor written) {
+        boolean areMessages =
+                read.getType() == FieldDescriptor.Type.MESSAGE && written.getType() == FieldDescriptor.Type.MESSAGE;
+        boolean isSameType = areMessages
+                ? (read.isMapField() && written.isMapField())
+                        || ProtoNames.typeOf(read).equals(ProtoNames.typeOf(written))
+                : read.getType() == written.getType()
+                        || GROUPS.stream()
+                                .anyMatch(group -> group.contains(read.getType()) && group.contains(written.getType()));
+        if (!isSameType) {
+            refuse(
+                    written,
+                    "is " + ProtoNames.typeOf(read) + " for the reader, and " + ProtoNames.typeOf(written)
+                            + " for the writer");
+        } else if (areMessages) {
+            compareFields(
+                    read.getMessageType(), written.getMessageType()); // It can come from another version of an import.
+        } else if (read.isRepeated() != written.isRepeated() && (read.isPackable() || written.isPackable())) {
+            refuse(written, "is a number that is repeated on only one side");
+        }
+    }
+
+    /** The reader keeps only one field of a oneof. So the writer must not be able to set two of them. */
+    private void compareOneOf(OneofDescriptor oneOf, Descriptor writer) {
+        long origins = oneOf.getFields().stream()
+                .flatMap(read -> Stream.ofNullable(writer.findFieldByNumber(read.getNumber())))
+                .map(written -> written.getRealContainingOneof() == null
+                        ? written.getFullName()
+                        : written.getRealContainingOneof().getFullName())
+                .distinct()
+                .count();
+        if (origins > 1) {
+            obstacles.add("several fields have moved into the oneof " + oneOf.getFullName());
+        }
+    }
+
+    private void refuse(FieldDescriptor field, String reason) {
+        obstacles.add("field " + field.getNumber() + " (" + field.getFullName() + ") " + reason);
+    }
+}

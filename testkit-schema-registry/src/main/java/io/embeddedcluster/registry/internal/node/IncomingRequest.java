@@ -1,0 +1,106 @@
+package io.embeddedcluster.registry.internal.node;
+
+import io.embeddedcluster.internal.host.live.http.HttpHead;
+import io.embeddedcluster.internal.host.live.http.HttpReader;
+import io.embeddedcluster.internal.passage.WaitingBytes;
+import io.embeddedcluster.registry.internal.api.Request;
+import io.embeddedcluster.registry.internal.bridge.RegistryException;
+import io.embeddedcluster.registry.internal.bridge.RegistryException.Code;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Collects the bytes of one HTTP request. Each method throws a {@link RegistryException} for a request that the registry refuses. */
+final class IncomingRequest {
+
+    static final int MOST_BODY_BYTES = 4 << 20;
+
+    private static final Pattern MEDIA_TYPES =
+            Pattern.compile("(?i)(application/(vnd\\.schemaregistry(\\.v1)?\\+json|json|octet-stream)\\s*(;.*)?)?");
+
+    private final WaitingBytes body = new WaitingBytes();
+    private final HttpReader reader = HttpReader.ofRequest(this::addToBody);
+    private long bodyBytes;
+    private boolean hasGotContinue;
+
+    /** The rest of a body that is too large is dropped. Most clients read the refusal only after they have sent everything. */
+    private void addToBody(ByteBuffer piece) {
+        bodyBytes += piece.remaining();
+        if (bodyBytes <= MOST_BODY_BYTES) {
+            body.add(piece);
+        }
+    }
+
+    /** Takes the bytes of this request, and returns its head if the request is complete. */
+    Optional<HttpHead> read(WaitingBytes unread) {
+        try {
+            ByteBuffer unusedBytes = unread.take(reader.read(unread.waiting()));
+        } catch (IllegalArgumentException malformed) {
+            throw new RegistryException(Code.BAD_REQUEST, "Malformed request (expected: HTTP/1.1 without TLS)");
+        }
+        return reader.head().filter(any -> reader.isComplete());
+    }
+
+    /** {@return true once, if the client waits for the status 100 before it sends its body} */
+    boolean takeNeedOfContinue() {
+        boolean waits = !hasGotContinue
+                && reader.head()
+                        .filter(head -> head.header("expect").equalsIgnoreCase("100-continue"))
+                        .isPresent();
+        hasGotContinue |= waits;
+        return waits;
+    }
+
+    Request decode(HttpHead head) {
+        if (bodyBytes > MOST_BODY_BYTES) {
+            throw new RegistryException(
+                    Code.BODY_TOO_LARGE,
+                    "The body has " + bodyBytes + " bytes (expected: at most " + MOST_BODY_BYTES + ")");
+        }
+        if (bodyBytes > 0 && !MEDIA_TYPES.matcher(head.header("content-type")).matches()) {
+            throw new RegistryException(
+                    Code.WRONG_MEDIA_TYPE,
+                    "Content-Type: " + head.header("content-type") + " (expected: " + RegistryConnection.MEDIA_TYPE
+                            + ")");
+        }
+        String[] target = head.target().split("\\?", 2);
+        try {
+            // Only a query has a plus for a space.
+            List<String> path = Pattern.compile("/")
+                    .splitAsStream(target[0])
+                    .dropWhile(String::isEmpty)
+                    .map(segment -> unescape(segment.replace("+", "%2B")))
+                    .toList();
+            return new Request(
+                    head.method(),
+                    path,
+                    query(target.length > 1 ? target[1] : ""),
+                    StandardCharsets.UTF_8.newDecoder().decode(body.waiting()).toString());
+        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+            throw new RegistryException(
+                    Code.BAD_REQUEST,
+                    "Malformed request " + head.target() + " (expected: valid escapes, and a body in UTF-8)");
+        }
+    }
+
+    private static Map<String, List<String>> query(String text) {
+        Map<String, List<String>> query = new TreeMap<>();
+        for (String pair : text.split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            query.computeIfAbsent(unescape(parts[0]), first -> new ArrayList<>())
+                    .add(parts.length > 1 ? unescape(parts[1]) : "");
+        }
+        return query;
+    }
+
+    private static String unescape(String text) {
+        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    }
+}
