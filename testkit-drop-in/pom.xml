@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-schema-registry</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-redis</artifactId>
     </dependency>
     <dependency>

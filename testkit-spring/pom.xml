@@ -189,6 +189,11 @@
     </dependency>
     <dependency>
       <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-schema-registry</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-test-support</artifactId>
       <scope>test</scope>
     </dependency>

@@ -45,6 +45,7 @@ public final class BrokerListener {
     public Properties clientProperties() {
         Properties properties = new Properties();
         properties.putAll(present().settings());
+        properties.putAll(engine.registrySettings());
         properties.setProperty("bootstrap.servers", bootstrapServers());
         return properties;
     }

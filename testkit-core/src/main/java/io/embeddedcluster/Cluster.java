@@ -79,13 +79,14 @@ public final class Cluster implements RunningCluster {
     }
 
     /**
-     * Returns the properties with which any Kafka client finds the brokers.
+     * Returns the properties with which any Kafka client finds the brokers, and the schema registry if there is one.
      *
      * @throws IllegalStateException if the cluster has no brokers
      */
     public Properties clientProperties() {
         Properties properties = new Properties();
         properties.putAll(engine.clientSettings());
+        properties.putAll(engine.registrySettings());
         properties.setProperty("bootstrap.servers", bootstrapServers());
         return properties;
     }

@@ -43,6 +43,15 @@ class WorldProgramTest {
     }
 
     @Test
+    void schemaRegistryIsANodeWithItsOwnKey() throws Exception {
+        Result result = run("start kafka --schema-registry", "kill registry-1", "status");
+
+        assertThat(result.lines())
+                .anyMatch(line -> line.matches("schema\\.registry\\.url=http://127\\.0\\.0\\.1:\\d+"))
+                .contains("ok broker-1=up quorum-1=up registry-1=down faults=0");
+    }
+
+    @Test
     void oneProgramRunsBothSystemsWithEffectsAndFindings() throws Exception {
         Result result = run(
                 "start --history --seed 7 kafka --topic orders:1:1 redis --single",

@@ -2,6 +2,7 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.junit5.ClusterExtension;
 import io.embeddedcluster.junit5.ClusterTemplate;
@@ -26,8 +27,14 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
         ClusterPlan plan = ((KafkaClusterSpec) spec).plan();
         context.getBeanFactory().addBeanPostProcessor(new ShareFactoryAddresses(kafka));
         if (plan.brokers() > 0) {
-            setAddresses(
-                    AddressProperties.addTo(context, this), () -> kafka.get().bootstrapServers());
+            AddressProperties properties = AddressProperties.addTo(context, this);
+            setAddresses(properties, () -> kafka.get().bootstrapServers());
+            if (plan.registry().isWanted()) {
+                setRegistry(properties, Registry.URL, kafka);
+                if (plan.registry().hasUsers()) {
+                    Registry.LOGIN_KEYS.forEach(key -> setRegistry(properties, key, kafka));
+                }
+            }
         }
         if (!plan.access().isOpen()) {
             ConfigurableEnvironment environment = context.getEnvironment();
@@ -51,6 +58,20 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
         properties
                 .replace("spring.cloud.stream.kafka.binder.brokers", servers)
                 .replace("spring.cloud.stream.kafka.streams.binder.brokers", servers);
+    }
+
+    private static void setRegistry(AddressProperties properties, String key, Supplier<Cluster> kafka) {
+        Supplier<String> value = () -> kafka.get().clientProperties().getProperty(key);
+        for (String client : List.of("", "producer.", "consumer.", "streams.")) {
+            properties.set("spring.kafka." + client + "properties." + key, value);
+        }
+        for (String map : List.of(
+                "binder.configuration",
+                "binder.producer-properties",
+                "binder.consumer-properties",
+                "streams.binder.configuration")) {
+            properties.replace("spring.cloud.stream.kafka." + map + "." + key, value);
+        }
     }
 
     private static <T> void registerConnection(

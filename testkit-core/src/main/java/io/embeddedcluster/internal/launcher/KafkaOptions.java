@@ -121,6 +121,16 @@ public final class KafkaOptions implements LaunchedSystem {
             description = "The quorum node with the id n listens on port + n. The ports are random by default.")
     private int quorumPortBase;
 
+    @Option(names = "--schema-registry", description = "Starts a schema registry. Only the program testkit-all has it.")
+    private boolean hasSchemaRegistry;
+
+    @Option(
+            names = "--schema-registry-config",
+            paramLabel = "<key=value>",
+            converter = ConfigOption.Converter.class,
+            description = "A config of the schema registry, as in port=8081; repeatable.")
+    private List<ConfigOption> schemaRegistryConfig = new ArrayList<>();
+
     @Override
     public Launched start(long seed, boolean hasHistory) {
         Cluster cluster = builder().seed(seed).history(hasHistory).start();
@@ -129,6 +139,9 @@ public final class KafkaOptions implements LaunchedSystem {
 
     private List<String> described(Cluster cluster) {
         List<String> lines = addresses(cluster);
+        if (hasSchemaRegistry) {
+            lines.add("schema.registry.url=" + cluster.schemaRegistry().url());
+        }
         if (security.size() > 1) {
             for (SecurityProtocol protocol : security) {
                 lines.add("listener." + protocol.name().toLowerCase(Locale.ROOT) + "="
@@ -196,6 +209,7 @@ public final class KafkaOptions implements LaunchedSystem {
                 .kafkaVersion(kafkaVersion)
                 .security(security.get(0))
                 .extraListeners(security.subList(1, security.size()).toArray(new SecurityProtocol[0]))
+                .schemaRegistry(hasSchemaRegistry)
                 .brokerPortBase(brokerPortBase)
                 .quorumPortBase(quorumPortBase);
         if (quorum != null) {
@@ -225,6 +239,7 @@ public final class KafkaOptions implements LaunchedSystem {
         topics.forEach(topic -> builder.topic(topic.with(brokers)));
         ConfigOption.together("--broker-config", brokerConfig).forEach(builder::brokerConfig);
         ConfigOption.together("--quorum-config", quorumConfig).forEach(builder::quorumConfig);
+        ConfigOption.together("--schema-registry-config", schemaRegistryConfig).forEach(builder::schemaRegistryConfig);
         return builder;
     }
 }

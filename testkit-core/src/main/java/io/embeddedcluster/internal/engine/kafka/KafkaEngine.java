@@ -33,6 +33,13 @@ public interface KafkaEngine extends Engine {
         return Optional.empty();
     }
 
+    /** {@return the settings with which a client reaches the schema registry; empty without a registry} */
+    default Map<String, String> registrySettings() {
+        return registry()
+                .map(registry -> registry.clientSettings(registry.node().address()))
+                .orElse(Map.of());
+    }
+
     /** Gives the schema registry a new topic and an empty memory, after all topics were deleted. */
     default void renewRegistry() {}
 

@@ -16,6 +16,9 @@ public interface Registry {
     /** The key under which clients get the address. */
     String URL = "schema.registry.url";
 
+    /** The keys under which clients get the kind of their login, and their name with its password. */
+    List<String> LOGIN_KEYS = List.of("basic.auth.credentials.source", "basic.auth.user.info");
+
     /** {@return the name of a request at the edge, and in the names of moments} */
     static String api(SchemaRegistryRequest request) {
         return request.name().replace('_', ' ');

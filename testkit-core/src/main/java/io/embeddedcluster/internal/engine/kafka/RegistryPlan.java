@@ -14,8 +14,16 @@ public record RegistryPlan(boolean isWanted, Map<String, String> config) {
     /** A cluster without a registry. */
     public static final RegistryPlan NONE = new RegistryPlan(false, Map.of());
 
+    /** The config with the users of the registry. */
+    public static final String USERS = "authentication.users";
+
     /** Copies the configs. */
     public RegistryPlan {
         config = Collections.unmodifiableMap(new LinkedHashMap<>(config));
+    }
+
+    /** {@return whether clients must log in} */
+    public boolean hasUsers() {
+        return !config.getOrDefault(USERS, "").isBlank();
     }
 }

@@ -59,6 +59,10 @@ final class KafkaAdapter extends SystemAdapter {
             }
             properties.putAll(engine.clientSettings());
             properties.putAll(super.properties(ports));
+            engine.registry()
+                    .filter(registry -> ports.containsKey(registry.node().name()))
+                    .ifPresent(registry -> properties.putAll(registry.clientSettings(
+                            addresses(nodes.registry().stream().toList(), ports))));
         }
         if (can(KafkaCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
             properties.put("quorum.connect", addresses(nodes.quorum(), ports));
@@ -79,6 +83,7 @@ final class KafkaAdapter extends SystemAdapter {
             properties.put(
                     "bootstrap.servers",
                     nodes.brokers().stream().map(ClusterNode::address).collect(Collectors.joining(",")));
+            properties.putAll(engine.registrySettings());
         }
         if (can(KafkaCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
             properties.put(

@@ -55,9 +55,9 @@ final class EmbeddedRegistry implements Registry {
         return config.users().isEmpty()
                 ? Map.of()
                 : Map.of(
-                        "basic.auth.credentials.source",
+                        LOGIN_KEYS.get(0),
                         "USER_INFO",
-                        "basic.auth.user.info",
+                        LOGIN_KEYS.get(1),
                         config.users().get(0));
     }
 

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.config.ConfigDefinitions;
 import io.embeddedcluster.internal.config.ConfigRule;
 import io.embeddedcluster.internal.config.ConfigType;
 import io.embeddedcluster.internal.config.ConfigValues;
+import io.embeddedcluster.internal.engine.kafka.RegistryPlan;
 import io.embeddedcluster.registry.internal.api.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public record RegistryConfig(Level level, Duration storeTimeout, List<String> us
 
     private static final String LEVEL = "schema.compatibility.level";
     private static final String STORE_TIMEOUT = "kafkastore.timeout.ms";
-    private static final String USERS = "authentication.users";
+    private static final String USERS = RegistryPlan.USERS;
     private static final String PORT = "port";
     private static final int HIGHEST_PORT = 65_535;
 
