@@ -62,7 +62,7 @@ class KafkaContainersTest {
 
             HttpResponse<String> answer = HttpClient.newHttpClient()
                     .send(
-                            HttpRequest.newBuilder(URI.create(redpanda.getSchemaRegistryAddress() + "/subjects"))
+                            HttpRequest.newBuilder(URI.create(redpanda.getAdminAddress() + "/v1/brokers"))
                                     .POST(HttpRequest.BodyPublishers.ofString("{}"))
                                     .build(),
                             HttpResponse.BodyHandlers.ofString());
@@ -70,7 +70,7 @@ class KafkaContainersTest {
             assertThat(answer.statusCode()).isEqualTo(501);
             assertThat(answer.body())
                     .contains(
-                            "testkit-drop-in does not serve port 8081 of ",
+                            "testkit-drop-in does not serve port 9644 of ",
                             "-Dembeddedcluster.dropIn.docker=",
                             "redpandadata/redpanda leaves the image to Docker");
         }

@@ -98,6 +98,16 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
+    public boolean canHaveRegistry() {
+        return !brokers.isEmpty() && RegistryProvider.onClassPath().isPresent();
+    }
+
+    /** Starts a schema registry in a cluster that has no registry. Its first write creates its topic. */
+    public void addRegistry(Map<String, String> config) {
+        running.addRegistry(config);
+    }
+
+    @Override
     public void renewRegistry() {
         registry().ifPresent(registry -> {
             running.createTopicOfRegistry();

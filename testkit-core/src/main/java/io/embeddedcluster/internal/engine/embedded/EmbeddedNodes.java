@@ -156,11 +156,10 @@ public final class EmbeddedNodes {
     }
 
     /** Starts the schema registry. Its clients wait until it has read its topic. */
-    Registry addRegistry(Map<String, String> config) {
+    void addRegistry(Map<String, String> config) {
         Registry added = RegistryProvider.find().add(live, config, this::brokerIds);
         registry = Optional.of(added);
         added.node().start();
-        return added;
     }
 
     Optional<Registry> registry() {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
@@ -17,11 +18,16 @@ public interface RegistryProvider {
      * @throws IllegalArgumentException if the class path lacks the module
      */
     static RegistryProvider find() {
-        return ServiceLoader.load(RegistryProvider.class, RegistryProvider.class.getClassLoader())
-                .findFirst()
+        return onClassPath()
                 .orElseThrow(
                         () -> new IllegalArgumentException(
                                 "schemaRegistry: true (expected: the test dependency io.embeddedcluster:testkit-schema-registry, or the program testkit-all)"));
+    }
+
+    /** {@return the provider; empty if the class path lacks the module} */
+    static Optional<RegistryProvider> onClassPath() {
+        return ServiceLoader.load(RegistryProvider.class, RegistryProvider.class.getClassLoader())
+                .findFirst();
     }
 
     /** Throws an {@link IllegalArgumentException} if a config is unknown or not allowed. */

@@ -43,6 +43,11 @@ public interface KafkaEngine extends Engine {
     /** Gives the schema registry a new topic and an empty memory, after all topics were deleted. */
     default void renewRegistry() {}
 
+    /** {@return whether the cluster has a schema registry, or can get one after a fault was armed} */
+    default boolean canHaveRegistry() {
+        return false;
+    }
+
     /** Starts one more broker, and returns when it is registered. */
     NodeControl addBroker();
 

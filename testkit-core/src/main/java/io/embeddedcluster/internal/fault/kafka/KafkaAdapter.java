@@ -123,7 +123,7 @@ final class KafkaAdapter extends SystemAdapter {
             faultTypes.addAll(
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
         }
-        if (nodes.registry().isPresent()) {
+        if (engine.canHaveRegistry()) {
             faultTypes.addAll(RegistryRequests.faultTypes());
         }
         return faultTypes;

@@ -30,13 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One container that the testkit serves. Its published ports last as long as it exists. Threading: any thread. */
-final class ServedContainer implements Surroundings {
+final class ServedContainer implements Surroundings, Surroundings.Neighbour {
     private static final int KILLED = 137;
 
     private final Identity identity;
@@ -49,10 +50,13 @@ final class ServedContainer implements Surroundings {
     private final Map<Integer, ForwardedPort> ports = new ConcurrentSkipListMap<>();
 
     /** The changes that the test has made to the running servers. A stand-in gets them too. */
-    private final List<Consumer<Servers>> changes = new ArrayList<>();
+    private final List<Consumer<Servers>> changes = new CopyOnWriteArrayList<>();
 
     private final List<Runnable> whenRemoved = new ArrayList<>();
     private volatile @Nullable Servers servers;
+    /** The container whose cluster has the node of this container. */
+    private volatile Optional<ServedContainer> neighbour = Optional.empty();
+
     private String status = "created";
     private Instant startedAt = Instant.EPOCH;
     private int startCount;
@@ -87,7 +91,8 @@ final class ServedContainer implements Surroundings {
         return servers != null;
     }
 
-    private Servers servers() {
+    @Override
+    public Servers servers() {
         return Objects.requireNonNull(servers, "the container has not started");
     }
 
@@ -170,7 +175,7 @@ final class ServedContainer implements Surroundings {
                     .forEach(port -> ports.computeIfAbsent(port, ForwardedPort::new));
         }
         startingTest = Served.presentTest();
-        servers().cluster().ifPresent(this::register);
+        servers().cluster().filter(own -> neighbour.isEmpty()).ifPresent(this::register);
         if (!Images.isReaper(image())) {
             refuseMissingPorts();
             announce(recipe);
@@ -223,8 +228,28 @@ final class ServedContainer implements Surroundings {
     }
 
     private void leadPorts(Servers target) {
+        addresses.forEach((port, old) -> Optional.ofNullable(ports.get(port))
+                .filter(any -> target.hasSharedConnections(port)
+                        && !old.equals(target.addresses().get(port)))
+                .ifPresent(ForwardedPort::shut));
         addresses = target.addresses();
         ports.forEach((port, forwarded) -> forwarded.leadTo(Optional.ofNullable(addresses.get(port))));
+        all.stream()
+                .filter(guest -> guest.hasStarted() && guest.neighbour.equals(Optional.of(this)))
+                .forEach(ServedContainer::followNeighbour);
+    }
+
+    private synchronized void followNeighbour() {
+        if (status.equals("running") || status.equals("paused")) {
+            leadPorts(servers());
+        }
+    }
+
+    @Override
+    public Runnable change(Consumer<Servers> change) {
+        change.accept(servers());
+        changes.add(change);
+        return () -> changes.remove(change);
     }
 
     /** Leads new connections to new servers for one run. The clients of other tests keep their connections and their data. */
@@ -342,15 +367,35 @@ final class ServedContainer implements Surroundings {
 
     @Override
     public Optional<String> find(String upstream) {
+        return named(upstream)
+                .flatMap(other -> other.addressOf(HostPort.portOf(upstream)).stream())
+                .findFirst();
+    }
+
+    @Override
+    public Optional<Neighbour> moveInWith(String address) {
+        boolean isOfMachine = address.matches("host\\.(docker|testcontainers)\\.internal:\\d{1,5}")
+                || (spec.isOnHost() && address.matches("(localhost|127\\.0\\.0\\.1):\\d{1,5}"));
+        neighbour = isOfMachine
+                ? all.stream()
+                        .filter(other -> other.hasStarted()
+                                && other.ports.values().stream()
+                                        .anyMatch(port -> port.port() == HostPort.portOf(address)))
+                        .findFirst()
+                : named(address)
+                        .filter(other -> other.addresses.containsKey(HostPort.portOf(address)))
+                        .findFirst();
+        return neighbour.map(Neighbour.class::cast);
+    }
+
+    private Stream<ServedContainer> named(String upstream) {
         String host = upstream.replaceFirst(":\\d{1,5}$", "");
         // Two networks can have the same alias.
         return all.stream()
                 .filter(other -> !host.equals(upstream)
                         && other.hasStarted()
                         && other.identity.hosts().contains(host))
-                .sorted(Comparator.comparing(other -> !other.network().equals(network())))
-                .flatMap(other -> other.addressOf(HostPort.portOf(upstream)).stream())
-                .findFirst();
+                .sorted(Comparator.comparing(other -> !other.network().equals(network())));
     }
 
     private Optional<String> addressOf(int port) {

@@ -38,6 +38,8 @@ public final class Images {
                 KafkaServers::start,
                 ZOOKEEPER,
                 ZooKeeperServers::start,
+                RegistryServers.IMAGE,
+                RegistryServers::start,
                 REDIS + "|" + VALKEY,
                 RedisServers::start,
                 "grokzen/redis-cluster",
@@ -65,7 +67,7 @@ public final class Images {
 
     /** {@return whether the image runs in Docker if there is a Docker} It serves other containers, or its version or its addresses matter. */
     public static boolean prefersDocker(ImageName image) {
-        return image.is("shopify/toxiproxy|postgres|grokzen/redis-cluster") || isReaper(image);
+        return image.is("shopify/toxiproxy|postgres|grokzen/redis-cluster|" + RegistryServers.IMAGE) || isReaper(image);
     }
 
     /** {@return whether Testcontainers itself starts this image, to remove the other containers after the tests} */

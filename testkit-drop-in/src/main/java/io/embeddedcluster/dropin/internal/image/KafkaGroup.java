@@ -32,6 +32,8 @@ final class KafkaGroup {
     private final Map<String, Map<Integer, Integer>> proxies = new ConcurrentHashMap<>();
     private final Map<Integer, Surroundings> members = new ConcurrentHashMap<>();
 
+    private Optional<Map<String, String>> registryConfig = Optional.empty();
+
     private KafkaGroup(Cluster cluster, KafkaSecurity first) {
         this.cluster = cluster;
         this.first = first;
@@ -144,6 +146,19 @@ final class KafkaGroup {
         Map<Integer, Integer> ports = proxies.computeIfAbsent(listener, name -> new ConcurrentHashMap<>());
         ports.put(id, port);
         return new AdvertisedAddresses("127.0.0.1", ports, false);
+    }
+
+    /** Starts the schema registry, for a first container or for its successor. */
+    synchronized void startRegistry(Map<String, String> config) {
+        if (registryConfig.isEmpty()) {
+            ((EmbeddedEngine) ClusterParts.of(cluster).engine()).addRegistry(config);
+            registryConfig = Optional.of(config);
+        } else if (cluster.schemaRegistry().isRunning() || !registryConfig.get().equals(config)) {
+            throw new IllegalArgumentException(
+                    "a second schema registry (expected: one registry for each Kafka cluster, always with the same variables)");
+        } else {
+            cluster.schemaRegistry().start();
+        }
     }
 
     boolean isShared() {

@@ -74,7 +74,9 @@ final class KafkaRecipe {
             throw new RefusedPartException(
                     unknown + " in " + path + " (expected: only options that place the broker)", List.of(path));
         }
-        if (text.contains("authentication_method: sasl") || text.contains("enable_authorization: true")) {
+        if (text.contains("authentication_method: sasl")
+                || text.contains("authentication_method: http_basic")
+                || text.contains("enable_authorization: true")) {
             throw new RefusedPartException("SASL or authorization in " + path + " (expected: no login)", List.of(path));
         }
         return path.equals(REDPANDA_SCRIPT) || path.startsWith("/etc/redpanda/");

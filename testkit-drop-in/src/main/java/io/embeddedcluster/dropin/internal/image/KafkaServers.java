@@ -76,11 +76,18 @@ final class KafkaServers implements Servers {
                             .ifPresent(fixed -> servers.group.advertised.replace(
                                     servers.group.address(setup.protocol(name), id), fixed)));
             servers.advertise(setup.configs().getOrDefault("advertised.listeners", ""));
+            if (recipe.image().is(REDPANDA)) {
+                servers.startRegistry(Map.of());
+            }
             return servers;
         } catch (RuntimeException failure) {
             servers.close();
             throw failure;
         }
+    }
+
+    void startRegistry(Map<String, String> config) {
+        group.startRegistry(config);
     }
 
     private static String release(ImageName image) {
@@ -177,6 +184,7 @@ final class KafkaServers implements Servers {
     @Override
     public List<NodeControl> nodes() {
         return Servers.super.nodes().stream()
+                .filter(node -> recipe.image().is(REDPANDA) || !RegistryServers.isRegistry(node))
                 .filter(node ->
                         !group.isOpen() || node.name().equals(cluster.broker(id).name()))
                 .toList();
@@ -185,6 +193,11 @@ final class KafkaServers implements Servers {
     @Override
     public boolean isShared() {
         return group.isShared();
+    }
+
+    @Override
+    public boolean hasSharedConnections(int port) {
+        return recipe.image().is(REDPANDA) && port == RegistryServers.DEFAULT_PORT;
     }
 
     @Override
@@ -202,6 +215,9 @@ final class KafkaServers implements Servers {
         Map<Integer, String> addresses = new HashMap<>();
         if (hasOwnZooKeeper()) {
             addresses.put(ZOOKEEPER_PORT, cluster.quorumConnectString());
+        }
+        if (recipe.image().is(REDPANDA)) {
+            addresses.put(RegistryServers.DEFAULT_PORT, cluster.schemaRegistry().address());
         }
         setup.ports().forEach((name, port) -> addresses.put(port, group.address(setup.protocol(name), id)));
         translated.forEach((port, proxy) -> addresses.put(port, "127.0.0.1:" + proxy.port()));

@@ -67,6 +67,11 @@ public interface Servers extends AutoCloseable {
         return false;
     }
 
+    /** {@return whether the connections to this port must end when new servers replace these servers} The JDK shares its HTTP connections between all clients. */
+    default boolean hasSharedConnections(int port) {
+        return false;
+    }
+
     /** Starts the nodes again after a stop of the container. */
     default void restart() {
         cluster().ifPresent(running -> new NodeRecovery(running).recover());

@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import io.embeddedcluster.internal.journal.EventJournal;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +47,7 @@ public final class LiveNodes implements AutoCloseable {
     private final long seed;
     private final LiveCluster machines;
     private final List<NodeSlot<?>> slots = new CopyOnWriteArrayList<>();
+    private final List<Consumer<NodeSlot<?>>> installations = new ArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean isUp;
 
@@ -97,8 +99,32 @@ public final class LiveNodes implements AutoCloseable {
             }
         };
         NodeSlot<P> slot = new NodeSlot<>(machine, disk, program, lifecycle);
-        slots.add(slot);
+        synchronized (installations) {
+            slots.add(slot);
+            installations.forEach(installation -> installation.accept(slot));
+        }
         return slot;
+    }
+
+    /**
+     * Installs something in each node, also in the nodes that are added later.
+     *
+     * @param installation returns a function that removes it from one node
+     * @return a function that removes it from all nodes
+     */
+    Runnable installInEach(Function<NodeSlot<?>, Runnable> installation) {
+        List<Runnable> removals = new CopyOnWriteArrayList<>();
+        Consumer<NodeSlot<?>> install = slot -> removals.add(installation.apply(slot));
+        synchronized (installations) {
+            slots.forEach(install);
+            installations.add(install);
+        }
+        return () -> {
+            synchronized (installations) {
+                installations.remove(install);
+            }
+            removals.forEach(Runnable::run);
+        };
     }
 
     private LiveMachine addMachine(NodeName name, int port, DiskPolicy disk) {

@@ -59,11 +59,8 @@ final class NodeEdges implements Edges {
 
     @Override
     public Runnable install(String description, Function<String, RequestRule> ruleOf) {
-        List<Runnable> removals = live.slots().stream()
-                .map(slot -> slot.edge()
-                        .installFirst(description, ruleOf.apply(slot.name().value())))
-                .toList();
-        return () -> removals.forEach(Runnable::run);
+        return live.installInEach(slot ->
+                slot.edge().installFirst(description, ruleOf.apply(slot.name().value())));
     }
 
     @Override
