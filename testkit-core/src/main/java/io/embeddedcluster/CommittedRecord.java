@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -68,8 +69,9 @@ public final class CommittedRecord {
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
     private final List<Header> headers;
+    private final RecordTexts texts;
 
-    CommittedRecord(String topic, int partition, StoredRecord stored) {
+    CommittedRecord(String topic, int partition, StoredRecord stored, RecordTexts texts) {
         this.topic = topic;
         this.partition = partition;
         offset = stored.offset();
@@ -80,6 +82,7 @@ public final class CommittedRecord {
         key = bytes(stored.key());
         value = bytes(stored.value());
         headers = stored.headers().stream().map(Header::new).toList();
+        this.texts = texts;
     }
 
     /** Use {@link Cluster#records} to read records. */
@@ -101,6 +104,7 @@ public final class CommittedRecord {
         timestampType = TimestampType.CREATE_TIME;
         leaderEpoch = -1;
         headers = List.of();
+        this.texts = RecordTexts.PLAIN;
     }
 
     /** Creates a record from a producer that is not idempotent. */
@@ -154,14 +158,18 @@ public final class CommittedRecord {
         return Optional.ofNullable(value);
     }
 
-    /** {@return the key as UTF-8 text; empty if the record has no key} */
+    /** {@return the key as text, like {@link #valueText}; empty if the record has no key} */
     public Optional<String> keyText() {
-        return key().map(CommittedRecord::text);
+        return key().map(this::decoded);
     }
 
-    /** {@return the value as UTF-8 text; empty if the record has no value} */
+    /** {@return the value as UTF-8 text, or decoded with its schema from the cluster's registry; empty if the record has no value} */
     public Optional<String> valueText() {
-        return value().map(CommittedRecord::text);
+        return value().map(this::decoded);
+    }
+
+    private String decoded(byte[] bytes) {
+        return texts.decoder().apply(ByteBuffer.wrap(bytes)).orElseGet(() -> text(bytes));
     }
 
     /** {@return the length of the key in bytes; -1 if the record has no key, as in a {@code ConsumerRecord}} */

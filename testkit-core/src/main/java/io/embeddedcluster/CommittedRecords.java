@@ -86,7 +86,7 @@ final class CommittedRecords {
         return logs.entrySet().stream()
                 .flatMap(log -> log.getValue().stream()
                         .filter(isWanted)
-                        .map(record -> new CommittedRecord(topic, log.getKey(), record)))
+                        .map(record -> new CommittedRecord(topic, log.getKey(), record, engine.recordTexts())))
                 .toList();
     }
 

@@ -68,7 +68,8 @@ public final class EffectsCheck<T> {
                 cluster,
                 engine,
                 list,
-                Optional.of((topic, partition, record) -> effectOf.apply(new CommittedRecord(topic, partition, record))
+                Optional.of((topic, partition, record) -> effectOf.apply(
+                                new CommittedRecord(topic, partition, record, engine.recordTexts()))
                         .map(ReportedEffect::textOf)),
                 markAsUsed);
     }

@@ -158,7 +158,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
             List<String> topics,
             Optional<Function<Message, Optional<String>>> naming,
             List<ReportedEffect> effects) {
-        return check(EffectQuestion.of(query, topics, naming), effects);
+        return check(EffectQuestion.of(query, topics, naming, running.recordTexts()), effects);
     }
 
     @Override
@@ -166,7 +166,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
         requireOpen();
         List<KafkaOperation> operations = recording.operations();
         return RecordStories.of(evidence(operations, topic -> !TopicName.isInternal(topic), new ArrayList<>())
-                .orElseGet(() -> new Evidence(operations, List.of(), false)));
+                .orElseGet(() -> new Evidence(operations, List.of(), false).withTexts(running.recordTexts())));
     }
 
     private List<JournalEntry> journal() {
@@ -240,7 +240,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
                 }
             }
         }
-        return new Evidence(operations, logs, mayCoordinatorsHaveLost);
+        return new Evidence(operations, logs, mayCoordinatorsHaveLost).withTexts(running.recordTexts());
     }
 
     /** {@return the log; empty if its topic is being deleted} */

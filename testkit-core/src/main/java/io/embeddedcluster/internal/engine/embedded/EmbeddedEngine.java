@@ -21,6 +21,7 @@ import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
@@ -105,6 +106,11 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     /** Starts a schema registry in a cluster that has no registry. Its first write creates its topic. */
     public void addRegistry(Map<String, String> config) {
         running.addRegistry(config);
+    }
+
+    @Override
+    public RecordTexts recordTexts() {
+        return running.recordTexts();
     }
 
     @Override

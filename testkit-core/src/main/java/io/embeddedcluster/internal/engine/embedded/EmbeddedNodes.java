@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -160,6 +161,10 @@ public final class EmbeddedNodes {
         Registry added = RegistryProvider.find().add(live, config, this::brokerIds);
         registry = Optional.of(added);
         added.node().start();
+    }
+
+    RecordTexts recordTexts() {
+        return registry.map(Registry::texts).orElse(RecordTexts.PLAIN);
     }
 
     Optional<Registry> registry() {

@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.engine.kafka;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
-import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.world.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,19 +28,22 @@ public record EffectQuestion(
 
     /** {@return the question of a world, whose rule for names sees a record as a message} */
     public static EffectQuestion of(
-            EffectQuery query, List<String> topics, Optional<Function<Message, Optional<String>>> naming) {
+            EffectQuery query,
+            List<String> topics,
+            Optional<Function<Message, Optional<String>>> naming,
+            RecordTexts texts) {
         return new EffectQuestion(
                 query.list(),
                 topics,
                 query.guarantee(),
-                naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record))),
+                naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record, texts))),
                 query.faults());
     }
 
-    private static Message message(String topic, StoredRecord record) {
+    private static Message message(String topic, StoredRecord record, RecordTexts texts) {
         Map<String, String> fields = new LinkedHashMap<>();
-        Optional.ofNullable(record.key()).ifPresent(key -> fields.put("key", RecordText.whole(key)));
-        Optional.ofNullable(record.value()).ifPresent(value -> fields.put("value", RecordText.whole(value)));
+        Optional.ofNullable(record.key()).ifPresent(key -> fields.put("key", texts.whole(key)));
+        Optional.ofNullable(record.value()).ifPresent(value -> fields.put("value", texts.whole(value)));
         return new Message(topic, fields);
     }
 

@@ -40,6 +40,11 @@ public interface KafkaEngine extends Engine {
                 .orElse(Map.of());
     }
 
+    /** {@return how this cluster shows keys and values} */
+    default RecordTexts recordTexts() {
+        return RecordTexts.PLAIN;
+    }
+
     /** Gives the schema registry a new topic and an empty memory, after all topics were deleted. */
     default void renewRegistry() {}
 

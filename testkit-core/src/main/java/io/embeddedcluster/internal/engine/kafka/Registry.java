@@ -52,6 +52,9 @@ public interface Registry {
      */
     int register(String subject, String type, String schema);
 
+    /** {@return the texts of records with any schema that the registry has had, also while it is down} */
+    RecordTexts texts();
+
     /** Lets the registry forget all that it has read, after its topic was deleted. */
     void forget();
 }

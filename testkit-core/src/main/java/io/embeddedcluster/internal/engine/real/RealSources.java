@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.AdminTopics;
 import io.embeddedcluster.internal.engine.admin.AdminTransactions;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.judge.check.AcknowledgedBatch;
@@ -77,7 +78,7 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
             return List.of(IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), journal.tick()));
         }
         List<Finding> findings = new ArrayList<>(EffectCheck.of(
-                EffectQuestion.of(query, names, naming),
+                EffectQuestion.of(query, names, naming, RecordTexts.PLAIN),
                 Evidence.withoutHistory(effects, read.logs()),
                 journal.entries(),
                 journal.tick()));

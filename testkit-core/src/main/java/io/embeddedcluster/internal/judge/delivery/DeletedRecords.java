@@ -91,7 +91,7 @@ final class DeletedRecords {
     private void add(Produced write, Optional<LeaderLog> log, Evidence evidence, EffectNames names) {
         List<LogRecord> records = write.batch().records();
         if (records.isEmpty()) {
-            gaps.add("the history has not kept the contents of " + Story.of(write.batch())
+            gaps.add("the history has not kept the contents of " + Story.of(write.batch(), evidence.texts())
                     + ", which were deleted from " + write.partition());
             return;
         }

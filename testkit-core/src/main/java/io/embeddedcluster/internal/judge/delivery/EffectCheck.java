@@ -54,7 +54,7 @@ public final class EffectCheck {
                 .filter(effect -> effect.list().equals(question.list()))
                 .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1))
                         .add(effect));
-        names = EffectNames.of(question, logs, effects.keySet());
+        names = EffectNames.of(question, evidence, effects.keySet());
         records = names.records();
         deliveries = new Deliveries(evidence);
         deleted = new DeletedRecords(evidence, names, question.topics());
@@ -345,7 +345,7 @@ public final class EffectCheck {
                             attempt.partition(),
                             attempt.call(),
                             attempt.call(),
-                            "the history has not kept the contents of " + Story.of(attempt.batch())
+                            "the history has not kept the contents of " + Story.of(attempt.batch(), evidence.texts())
                                     + ", which may lack their effects: " + loss));
         }
         sent.stream()

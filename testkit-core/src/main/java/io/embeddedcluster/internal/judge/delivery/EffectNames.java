@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility.V
 
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.operation.PartitionId;
@@ -13,7 +14,6 @@ import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,47 +21,65 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the name by which an effect refers to its record. */
 final class EffectNames {
 
     private final EffectQuestion.Naming naming;
+    private final RecordTexts texts;
 
     private final Map<String, List<InputRecord>> records = new LinkedHashMap<>();
 
-    private EffectNames(EffectQuestion.Naming naming, Collection<LeaderLog> logs) {
+    private EffectNames(EffectQuestion.Naming naming, Evidence evidence) {
         this.naming = naming;
-        logs.forEach(log -> forEach(
-                log,
-                (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1))
-                        .add(record)));
+        this.texts = evidence.texts();
+        evidence.logs()
+                .forEach(log -> forEach(
+                        log,
+                        (name, record) -> records.computeIfAbsent(name, first -> new ArrayList<>(1))
+                                .add(record)));
     }
 
-    /** Without a rule of the test, the name is the value of a record. It is the key if more effects match keys than values. */
-    static EffectNames of(EffectQuestion question, Collection<LeaderLog> logs, Set<String> effects) {
+    /**
+     * Without a rule of the test, the name is the value of a record. It is the key if more effects match keys than values. A record with a schema is decoded,
+     * unless more effects match its bytes.
+     */
+    static EffectNames of(EffectQuestion question, Evidence evidence, Set<String> effects) {
         if (question.naming().isPresent()) {
             return new EffectNames(
                     (topic, partition, record) -> question.naming()
                             .get()
                             .effectOf(topic, partition, record)
                             .map(RecordText::of),
-                    logs);
+                    evidence);
         }
-        EffectNames values = by(StoredRecord::value, logs);
-        long matches = values.matches(effects);
-        if (matches == effects.size()) {
-            return values;
-        }
-        EffectNames keys = by(StoredRecord::key, logs);
-        return keys.matches(effects) > matches ? keys : values;
+        EffectNames names = byValueOrKey(evidence.texts(), evidence, effects);
+        return evidence.texts().equals(RecordTexts.PLAIN)
+                ? names
+                : names.orBetter(effects, () -> byValueOrKey(RecordTexts.PLAIN, evidence, effects));
     }
 
-    private static EffectNames by(Function<StoredRecord, @Nullable ByteBuffer> part, Collection<LeaderLog> logs) {
+    private static EffectNames byValueOrKey(RecordTexts texts, Evidence evidence, Set<String> effects) {
+        return by(StoredRecord::value, texts, evidence).orBetter(effects, () -> by(StoredRecord::key, texts, evidence));
+    }
+
+    private static EffectNames by(
+            Function<StoredRecord, @Nullable ByteBuffer> part, RecordTexts texts, Evidence evidence) {
         return new EffectNames(
                 (topic, partition, record) ->
-                        Optional.ofNullable(part.apply(record)).map(RecordText::of),
-                logs);
+                        Optional.ofNullable(part.apply(record)).map(texts::of),
+                evidence);
+    }
+
+    private EffectNames orBetter(Set<String> effects, Supplier<EffectNames> alternative) {
+        long matches = matches(effects);
+        if (matches == effects.size()) {
+            return this;
+        }
+        EffectNames other = alternative.get();
+        return other.matches(effects) > matches ? other : this;
     }
 
     private long matches(Set<String> effects) {
@@ -86,7 +104,7 @@ final class EffectNames {
                                                 log,
                                                 index,
                                                 record.offset(),
-                                                record.key() == null ? null : RecordText.of(record.key()),
+                                                record.key() == null ? null : texts.of(record.key()),
                                                 record.checksum()))));
             }
         }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Acquired;
@@ -38,6 +39,7 @@ public final class Evidence {
     private final boolean mayCoordinatorsHaveLost;
     private final boolean hasHistory;
     private long testBeginMicros;
+    private RecordTexts texts = RecordTexts.PLAIN;
 
     /**
      * Sorts the operations.
@@ -91,6 +93,16 @@ public final class Evidence {
                                 resets.getOrDefault(key.group(), List.of()),
                                 Optional.ofNullable(known.get(key)))));
         return this;
+    }
+
+    /** Sets how findings show keys and values, and returns this evidence. */
+    public Evidence withTexts(RecordTexts ofCluster) {
+        texts = ofCluster;
+        return this;
+    }
+
+    RecordTexts texts() {
+        return texts;
     }
 
     /** Sets the time at which the present test began, and returns this evidence. */

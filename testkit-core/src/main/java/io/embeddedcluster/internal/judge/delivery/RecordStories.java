@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
-import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Call;
@@ -153,7 +152,7 @@ public final class RecordStories {
     private Followed follow(Produced write, LogRecord record, String id) {
         List<String> contents = Stream.of(record.key(), record.value())
                 .filter(Objects::nonNull)
-                .map(RecordText::of)
+                .map(evidence.texts()::of)
                 .toList();
         Followed followed = new Followed(
                 write.batch().fingerprint(),

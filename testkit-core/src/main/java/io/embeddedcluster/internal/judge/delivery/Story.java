@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Fetched;
@@ -81,19 +82,19 @@ record Story(
     }
 
     /** {@return a record as its value, or as its key and value} */
-    static String of(LogRecord record) {
-        String value = RecordText.quoted(RecordText.of(record.value()));
-        return record.key() == null ? value : RecordText.quoted(RecordText.of(record.key())) + "=" + value;
+    static String of(LogRecord record, RecordTexts texts) {
+        String value = RecordText.quoted(texts.of(record.value()));
+        return record.key() == null ? value : RecordText.quoted(texts.of(record.key())) + "=" + value;
     }
 
     /** {@return a batch as its first record, if the history has kept it} */
-    static String of(SentBatch batch) {
+    static String of(SentBatch batch, RecordTexts texts) {
         List<LogRecord> records = batch.records();
         if (records.isEmpty()) {
             return batch.recordCount() == 1 ? "a record" : "a batch of " + batch.recordCount() + " records";
         }
         return records.size() == 1
-                ? of(records.get(0))
-                : "a batch of " + records.size() + " records that begins with " + of(records.get(0));
+                ? of(records.get(0), texts)
+                : "a batch of " + records.size() + " records that begins with " + of(records.get(0), texts);
     }
 }

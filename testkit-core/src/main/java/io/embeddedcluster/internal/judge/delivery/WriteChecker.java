@@ -78,7 +78,9 @@ final class WriteChecker {
             return;
         }
         Produced last = send.last();
-        String what = left.size() < records.size() ? Story.of(left.get(0)) : Story.of(last.batch());
+        String what = left.size() < records.size()
+                ? Story.of(left.get(0), evidence.texts())
+                : Story.of(last.batch(), evidence.texts());
         String attempts = send.attemptCount() == 1 ? "" : ", after " + send.attemptCount() + " attempts";
         String end = resends.knowsAllAfter(send)
                 ? ", and the producer has not sent it again"
@@ -108,7 +110,8 @@ final class WriteChecker {
                         () -> story(
                                 send.first(),
                                 again.get(),
-                                "topic " + partition.topic() + " has " + Story.of(record) + " twice: producer "
+                                "topic " + partition.topic() + " has " + Story.of(record, evidence.texts())
+                                        + " twice: producer "
                                         + send.last().call().client() + " wrote it to " + partition + " "
                                         + Story.at(send.last().call()) + ", but " + Send.reasonOfRetry(send.last())
                                         + "; then producer " + call.client() + " sent the same key and value to "
@@ -190,8 +193,8 @@ final class WriteChecker {
     }
 
     private String overtaken(Produced earlier, Produced later) {
-        return sent(earlier) + " before " + Story.of(later.batch()) + ", but it has offset " + earlier.offset()
-                + ", after offset " + later.offset();
+        return sent(earlier) + " before " + Story.of(later.batch(), evidence.texts()) + ", but it has offset "
+                + earlier.offset() + ", after offset " + later.offset();
     }
 
     private void checkTransaction(Produced write) {
@@ -237,7 +240,8 @@ final class WriteChecker {
                             () -> story(
                                     first,
                                     write,
-                                    "two producers wrote " + Story.of(record) + " to " + partition + ": "
+                                    "two producers wrote " + Story.of(record, evidence.texts()) + " to " + partition
+                                            + ": "
                                             + first.call().client() + " " + Story.at(first.call()) + ", and "
                                             + write.call().client() + " " + Story.at(write.call())
                                             + "; Kafka stops an old instance of an application only if both instances have the same transactional.id"));
@@ -251,7 +255,8 @@ final class WriteChecker {
     }
 
     private String sent(Produced write) {
-        return "producer " + write.call().client() + " sent " + Story.of(write.batch()) + " to " + partition;
+        return "producer " + write.call().client() + " sent " + Story.of(write.batch(), evidence.texts()) + " to "
+                + partition;
     }
 
     private Story story(Produced one, Produced other, String text) {

@@ -21,4 +21,7 @@ public interface ParsedSchema {
      * @throws RegistryException if the rules cannot judge a difference
      */
     List<String> obstaclesToReading(ParsedSchema writer);
+
+    /** {@return the text of the bytes after the id in a record; empty if they are not exactly one value of this schema} */
+    Optional<String> decode(byte[] payload);
 }

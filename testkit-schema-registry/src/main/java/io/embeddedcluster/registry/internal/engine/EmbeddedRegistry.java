@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -34,6 +35,7 @@ final class EmbeddedRegistry implements Registry {
     private final RegistryConfig config;
     private final NodeSlot<RegistryNode> slot;
     private final NodeControl control;
+    private volatile RecordDecoder decoder = new RecordDecoder();
 
     EmbeddedRegistry(LiveNodes live, RegistryConfig config, Supplier<List<Integer>> brokerIds) {
         this.config = config;
@@ -41,7 +43,7 @@ final class EmbeddedRegistry implements Registry {
                 NodeName.of("registry", 1),
                 config.port(),
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new RegistryNode(host, config, brokerIds));
+                host -> new RegistryNode(host, config, brokerIds, decoder::learn));
         control = new SlotControl(1, slot);
     }
 
@@ -111,8 +113,14 @@ final class EmbeddedRegistry implements Registry {
     }
 
     @Override
+    public RecordTexts texts() {
+        return new RecordTexts(decoder::decode);
+    }
+
+    @Override
     public void forget() {
         slot.kill();
+        decoder = new RecordDecoder();
         slot.start();
     }
 }

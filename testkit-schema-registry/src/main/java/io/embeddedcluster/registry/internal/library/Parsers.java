@@ -118,5 +118,10 @@ public final class Parsers {
         public List<String> obstaclesToReading(ParsedSchema writer) {
             return isolated(() -> inner.obstaclesToReading(((Isolated) writer).inner()));
         }
+
+        @Override
+        public Optional<String> decode(byte[] payload) {
+            return isolated(() -> inner.decode(payload));
+        }
     }
 }

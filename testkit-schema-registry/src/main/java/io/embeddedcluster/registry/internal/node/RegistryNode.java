@@ -41,13 +41,14 @@ public final class RegistryNode implements NodeProgram {
     private boolean isTopicBusy = true;
     private boolean hasPassedBarrier;
 
-    /** Makes a node with an empty memory. */
-    public RegistryNode(Host host, RegistryConfig config, Supplier<List<Integer>> brokerIds) {
+    /** Makes a node with an empty memory. The observer sees each change of this memory. */
+    public RegistryNode(
+            Host host, RegistryConfig config, Supplier<List<Integer>> brokerIds, Consumer<Change> observer) {
         this.host = host;
         this.config = config;
         Subjects subjects = new Subjects();
         routes = new Routes(subjects, config.level());
-        topic = new SchemaTopic(host, brokerIds, change -> change.applyTo(subjects));
+        topic = new SchemaTopic(host, brokerIds, observer.andThen(change -> change.applyTo(subjects)));
     }
 
     @Override

@@ -2,11 +2,16 @@ package io.embeddedcluster.registry.internal.format.avro;
 
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
 import io.embeddedcluster.registry.internal.format.JsonTrees;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.io.BinaryDecoder;
+import org.apache.avro.io.DecoderFactory;
 
 /**
  * An Avro schema.
@@ -47,5 +52,20 @@ record AvroSchema(Schema schema, List<Schema> imported, Map<String, Schema> name
                 .map(obstacle ->
                         obstacle.getType() + " at " + obstacle.getLocation() + " (" + obstacle.getMessage() + ")")
                 .toList();
+    }
+
+    /** A record has the text of its {@code toString}. Serializers write a value of the type {@code bytes} without its length, so it needs no decoding. */
+    @Override
+    public Optional<String> decode(byte[] payload) {
+        GenericData data = new GenericData().setFastReaderEnabled(false);
+        BinaryDecoder bytes = DecoderFactory.get().binaryDecoder(payload, null);
+        try {
+            Object value = new GenericDatumReader<>(schema, schema, data).read(null, bytes);
+            return bytes.isEnd() && schema.getType() != Schema.Type.BYTES
+                    ? Optional.of(value instanceof CharSequence text ? text.toString() : data.toString(value))
+                    : Optional.empty();
+        } catch (IOException | RuntimeException otherBytes) {
+            return Optional.empty();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.registry.internal.format.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
 import io.embeddedcluster.registry.internal.format.JsonTrees;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,5 +53,15 @@ record JsonDocument(JsonNode root, Map<String, ParsedSchema> references) impleme
     @Override
     public List<String> obstaclesToReading(ParsedSchema writer) {
         return new JsonComparison().obstacles(top(), ((JsonDocument) writer).top());
+    }
+
+    @Override
+    public Optional<String> decode(byte[] payload) {
+        String text = new String(payload, StandardCharsets.UTF_8);
+        try {
+            return Optional.of(text).filter(any -> !JsonTrees.parse(text).isMissingNode());
+        } catch (IllegalArgumentException otherBytes) {
+            return Optional.empty();
+        }
     }
 }

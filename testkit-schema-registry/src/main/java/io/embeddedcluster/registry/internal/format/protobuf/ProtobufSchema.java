@@ -1,7 +1,12 @@
 package io.embeddedcluster.registry.internal.format.protobuf;
 
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.TextFormat;
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -29,5 +34,31 @@ record ProtobufSchema(FileDescriptor file) implements ParsedSchema {
     @Override
     public List<String> obstaclesToReading(ParsedSchema writer) {
         return new ProtobufComparison().obstacles(file, ((ProtobufSchema) writer).file());
+    }
+
+    /** The message has Protobuf's text format, on one line. */
+    @Override
+    public Optional<String> decode(byte[] payload) {
+        CodedInputStream bytes = CodedInputStream.newInstance(payload);
+        try {
+            DynamicMessage message = DynamicMessage.parseFrom(readType(bytes), bytes);
+            return Optional.of(TextFormat.printer()
+                    .emittingSingleLine(true)
+                    .escapingNonAscii(false)
+                    .printToString(message)
+                    .strip());
+        } catch (IOException | IndexOutOfBoundsException otherBytes) {
+            return Optional.empty();
+        }
+    }
+
+    /** A record begins with the indexes that lead to its type: their number, and then each index. No index stands for the first type. */
+    private Descriptor readType(CodedInputStream bytes) throws IOException {
+        int count = bytes.readSInt32();
+        Descriptor type = file.getMessageTypes().get(count == 0 ? 0 : bytes.readSInt32());
+        for (int level = 1; level < count; level++) {
+            type = type.getNestedTypes().get(bytes.readSInt32());
+        }
+        return type;
     }
 }
