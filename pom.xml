@@ -122,7 +122,7 @@
     <build.failOnWarning>true</build.failOnWarning>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
-    <test.excludedGroups>slow,simulation,seeds,soak,comparison,redis-server,rabbitmq-server,amqp-clients,zeromq-clients,sql-servers,browser,python</test.excludedGroups>
+    <test.excludedGroups>slow,simulation,seeds,soak,comparison,redis-server,rabbitmq-server,amqp-clients,zeromq-clients,registry-clients,sql-servers,browser,python</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
     <!-- So many test classes run at a time. -->
