@@ -16,6 +16,7 @@ import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * A running cluster in this JVM: Kafka brokers on an ensemble of ZooKeeper quorum nodes. Clients connect over TCP on the loopback address.
@@ -149,10 +150,10 @@ public final class Cluster implements RunningCluster {
         return engine.seed();
     }
 
-    /** {@return all brokers, then all quorum nodes, and then the schema registry} */
+    /** {@return all brokers, and then all quorum nodes} */
     @Override
     public List<Node> nodes() {
-        return nodes.all().stream().map(Node.class::cast).toList();
+        return Stream.concat(brokers().stream(), quorum().stream()).toList();
     }
 
     /** {@return the schema registry} Throws an {@link IllegalStateException} if this cluster has no schema registry. */

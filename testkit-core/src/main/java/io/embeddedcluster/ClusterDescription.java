@@ -1,12 +1,14 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -39,7 +41,7 @@ final class ClusterDescription {
     }
 
     static String line(Cluster cluster) {
-        String nodes = cluster.nodes().stream()
+        String nodes = ClusterParts.of(cluster).nodes().stream()
                 .map(node -> node.name() + " " + node.address() + (state(node).equals(UP) ? "" : " " + state(node)))
                 .collect(Collectors.joining(", "));
         return "cluster (seed " + cluster.seed() + (cluster.isClosed() ? ", closed" : "") + "): " + nodes;
@@ -67,7 +69,7 @@ final class ClusterDescription {
         for (Broker broker : cluster.brokers()) {
             text.append(line(broker, can(engine, KafkaCapability.METADATA) ? role(broker, metadata) : ""));
         }
-        cluster.nodes().stream()
+        ClusterParts.of(cluster).nodes().stream()
                 .filter(SchemaRegistry.class::isInstance)
                 .forEach(registry -> text.append(line(registry, "")));
         List<String> partitions = metadata.topics().values().stream()
@@ -151,11 +153,11 @@ final class ClusterDescription {
         return node.role() == QuorumRole.OBSERVER ? " observer" : "";
     }
 
-    private static String line(Node node, String role) {
+    private static String line(ClusterNode node, String role) {
         return String.format(Locale.ROOT, "  %-10s %-22s %s%s\n", node.name(), node.address(), state(node), role);
     }
 
-    private static String state(Node node) {
+    private static String state(ClusterNode node) {
         return !node.isRunning() ? "down" : node.isPaused() ? "paused" : UP;
     }
 

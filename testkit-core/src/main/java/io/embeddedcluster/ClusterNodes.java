@@ -121,7 +121,7 @@ final class ClusterNodes implements KafkaNodes {
         Stream.concat(cluster.quorum().stream().filter(absent::contains), started.stream())
                 .filter(node -> !node.isRunning())
                 .forEach(Node::start);
-        registry().filter(absent::contains).filter(node -> !node.isRunning()).ifPresent(Node::start);
+        registry().filter(absent::contains).filter(node -> !node.isRunning()).ifPresent(ClusterNode::start);
         started.forEach(cluster.await()::registered);
         if (!started.isEmpty()) {
             cluster.await()

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 /**
  * A handle to the schema registry of a cluster, which has Confluent's REST API and keeps its schemas in the topic {@code _schemas}.
  *
+ * <p>It is a node for all faults, but {@link Cluster#nodes} lists only brokers and quorum nodes.
+ *
  * <p>The calls of this handle are no requests of clients: they need no login, and no fault on requests disturbs them. They wait up to 30 seconds.
  *
  * <pre>{@code
@@ -16,7 +18,7 @@ import java.util.function.Supplier;
  * cluster.schemaRegistry().kill();
  * }</pre>
  */
-public final class SchemaRegistry extends Node {
+public final class SchemaRegistry extends KafkaNode {
 
     /** The language of a schema. */
     public enum SchemaType {

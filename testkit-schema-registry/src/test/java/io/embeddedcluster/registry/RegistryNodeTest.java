@@ -242,7 +242,7 @@ class RegistryNodeTest {
             assertThatThrownBy(() -> registry.register("orders-value", record("Order")))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("40901");
-            assertThat(cluster.nodes()).last().isEqualTo(registry);
+            assertThat(cluster.schemaRegistry()).isEqualTo(registry);
             assertThat(cluster.describe()).contains("registry-1");
             assertThat(cluster.journal().story(100))
                     .contains(

@@ -95,7 +95,7 @@ public final class ApplicationEngine extends LiveEngine {
 
     /** {@return whether an instance has ever connected to a cluster or link through its own ports} Threading: any thread. */
     public boolean hasReached(ClusterParts member) {
-        return member.cluster().nodes().stream().anyMatch(node -> callers.hasReached(node.name()));
+        return member.nodes().stream().anyMatch(node -> callers.hasReached(node.name()));
     }
 
     /** {@return whether an instance has ever asked a cluster for messages through its own ports} Threading: any thread. */

@@ -87,9 +87,8 @@ final class Incarnation {
     /** {@return whether the start is a process that has got the address of a node of this cluster or link} */
     boolean hasAddressOf(ClusterParts member) {
         return process().stream()
-                .anyMatch(process -> member.cluster().nodes().stream()
-                        .map(ClusterNode::address)
-                        .anyMatch(process::hasGot));
+                .anyMatch(process ->
+                        member.nodes().stream().map(ClusterNode::address).anyMatch(process::hasGot));
     }
 
     Gate gate() {

@@ -169,7 +169,7 @@ final class InstanceControl implements NodeControl {
         List<Route> routes = new ArrayList<>();
         for (ClusterParts member : engine.servers()) {
             engine.callers().watch(member);
-            for (ClusterNode node : member.cluster().nodes()) {
+            for (ClusterNode node : member.nodes()) {
                 if (taken.size() == slot.addresses().size()) {
                     live.addPort(slot, 0);
                 }

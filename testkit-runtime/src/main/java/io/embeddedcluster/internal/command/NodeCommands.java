@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ final class NodeCommands {
     private String status() {
         StringJoiner status = new StringJoiner(" ");
         world.clusters().stream()
-                .flatMap(cluster -> cluster.nodes().stream())
+                .flatMap(cluster -> ClusterParts.of(cluster).nodes().stream())
                 .forEach(node -> status.add(node.name() + "=" + state(node)));
         status.add("faults=" + world.faults().active().size());
         return status.toString();

@@ -29,7 +29,7 @@ public final class NodeNames {
                 "node",
                 name,
                 world.members().stream()
-                        .<ClusterNode>flatMap(member -> member.cluster().nodes().stream())
+                        .<ClusterNode>flatMap(member -> member.nodes().stream())
                         .toList());
     }
 
@@ -49,8 +49,7 @@ public final class NodeNames {
     /** {@return the faults of the cluster that has a node; of the first cluster for the clients} */
     ClusterFaults faultsOf(FaultTarget end) {
         return world.members().stream()
-                .filter(member ->
-                        end instanceof Clients || member.cluster().nodes().contains(end))
+                .filter(member -> end instanceof Clients || member.nodes().contains(end))
                 .findFirst()
                 .orElseThrow()
                 .faults();

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -48,6 +49,11 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
                     cluster.getClass() + " (expected: a cluster that the testkit has started)");
         }
         return new ClusterParts(cluster, faults);
+    }
+
+    /** {@return all nodes, also a node that the published list of the cluster cannot hold} */
+    public List<ClusterNode> nodes() {
+        return List.copyOf(faults.nodes.get());
     }
 
     /** {@return what runs the nodes} */

@@ -69,7 +69,7 @@ public record Occurrence(
 
     /** {@return the node of the request} */
     ClusterNode server() {
-        return member.cluster().nodes().stream()
+        return member.nodes().stream()
                 .filter(each -> each.name().equals(node))
                 .findFirst()
                 .orElseThrow();

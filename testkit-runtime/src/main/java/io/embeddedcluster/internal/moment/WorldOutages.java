@@ -55,7 +55,7 @@ record WorldOutages(Moments moments) {
         return Stream.of(FaultType.before(
                         "very-long-outage",
                         8,
-                        FaultType.wholeCluster(member.cluster().nodes()) + " was out of reach for "
+                        FaultType.wholeCluster(member.nodes()) + " was out of reach for "
                                 + LongFaults.words(LongFaults.LONGEST),
                         requests)
                 .onlyAt(any -> moments.lastReceipt()
@@ -96,7 +96,7 @@ record WorldOutages(Moments moments) {
         Stream<ClusterParts> members = moments.members().stream();
         return moments.applications().isEmpty()
                 ? members.map(member -> member.faults().outage()).toList()
-                : members.flatMap(member -> member.cluster().nodes().stream()
+                : members.flatMap(member -> member.nodes().stream()
                                 .filter(node ->
                                         node.name().equals(context.instance().name()))
                                 .map(node -> member.faults().clients().refusedBy(node)))

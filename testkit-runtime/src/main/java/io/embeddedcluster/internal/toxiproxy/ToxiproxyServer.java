@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.toxiproxy;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.HttpEndpoint;
 import io.embeddedcluster.world.RunningCluster;
@@ -43,8 +44,8 @@ public final class ToxiproxyServer implements AutoCloseable {
     public Runnable add(RunningCluster cluster) {
         ClusterFaults faults = cluster.faults();
         List<String> names = new ArrayList<>();
-        for (ClusterNode to : cluster.nodes()) {
-            Stream.<FaultTarget>concat(Stream.of(faults.clients()), cluster.nodes().stream())
+        for (ClusterNode to : ClusterParts.of(cluster).nodes()) {
+            Stream.<FaultTarget>concat(Stream.of(faults.clients()), ClusterParts.of(cluster).nodes().stream())
                     .filter(from -> !from.equals(to))
                     .forEach(from -> {
                         String name = from.name() + "-to-" + to.name();

@@ -91,7 +91,7 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
         }
         FaultTarget wanted = target instanceof LinkHandle link ? link.node() : target;
         return members.get().stream()
-                .flatMap(member -> member.cluster().nodes().stream()
+                .flatMap(member -> member.nodes().stream()
                         .filter(wanted::equals)
                         .map(node -> new End(Optional.of(member), node.name(), node.address())))
                 .findFirst()

@@ -62,7 +62,7 @@ public final class WorldTimeline implements Timeline, Journal {
     @Override
     public List<String> nodeNames() {
         return members.get().stream()
-                .flatMap(member -> member.cluster().nodes().stream())
+                .flatMap(member -> member.nodes().stream())
                 .map(ClusterNode::name)
                 .toList();
     }

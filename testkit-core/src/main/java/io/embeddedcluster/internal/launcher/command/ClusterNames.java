@@ -1,10 +1,11 @@
 package io.embeddedcluster.internal.launcher.command;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.command.NodeNames;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,8 +17,8 @@ record ClusterNames(Cluster cluster) {
 
     private static final Pattern SESSION_ID = Pattern.compile("0x([0-9a-f]{1,16})");
 
-    Node node(String name) {
-        return NodeNames.find("node", name, cluster.nodes());
+    ClusterNode node(String name) {
+        return NodeNames.find("node", name, ClusterParts.of(cluster).nodes());
     }
 
     QuorumNode quorumNode(String name) {

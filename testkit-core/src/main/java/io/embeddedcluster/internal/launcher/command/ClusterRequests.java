@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.launcher.command;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.fault.KafkaError;
@@ -58,7 +58,7 @@ final class ClusterRequests {
         if (node.equals(EVERY_QUORUM_NODE)) {
             return zooKeeper(request, choices, faults.onEveryQuorumNode()::request);
         }
-        Node one = names.node(node);
+        ClusterNode one = names.node(node);
         return one instanceof Broker
                 ? kafka(request, choices, faults.on(one)::request)
                 : zooKeeper(request, choices, faults.on(one)::request);

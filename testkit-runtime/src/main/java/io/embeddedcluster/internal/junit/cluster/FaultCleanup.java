@@ -71,7 +71,7 @@ public final class FaultCleanup {
     }
 
     private List<? extends ClusterNode> absent() {
-        return cluster.nodes().stream()
+        return ClusterParts.of(cluster).nodes().stream()
                 .filter(node -> !node.isRunning() || node.isPaused())
                 .toList();
     }

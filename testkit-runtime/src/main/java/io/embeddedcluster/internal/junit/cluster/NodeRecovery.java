@@ -73,7 +73,7 @@ public final class NodeRecovery {
         }
         cluster.faults().active().forEach(Fault::close);
         awaited = List.of();
-        revive(cluster.nodes());
+        revive(ClusterParts.of(cluster).nodes());
     }
 
     private void revive(List<? extends ClusterNode> nodes) {

@@ -90,7 +90,7 @@ final class WrongAddresses {
     private boolean hasUsedLink(Suspect suspect) {
         return moments.members().stream()
                 .filter(suspect.application()::hasReached)
-                .anyMatch(link -> suspect.member().cluster().nodes().stream()
+                .anyMatch(link -> suspect.member().nodes().stream()
                         .anyMatch(node -> link.engine().forwardsTo(node.address())));
     }
 }
