@@ -5,7 +5,8 @@ import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.command.NodeNames;
-import io.embeddedcluster.internal.fault.ClusterParts;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,11 @@ record ClusterNames(Cluster cluster) {
     private static final Pattern SESSION_ID = Pattern.compile("0x([0-9a-f]{1,16})");
 
     ClusterNode node(String name) {
-        return NodeNames.find("node", name, ClusterParts.of(cluster).nodes());
+        List<ClusterNode> nodes = new ArrayList<>(cluster.nodes());
+        if (!cluster.brokers().isEmpty() && cluster.clientProperties().containsKey("schema.registry.url")) {
+            nodes.add(cluster.schemaRegistry());
+        }
+        return NodeNames.find("node", name, nodes);
     }
 
     QuorumNode quorumNode(String name) {
