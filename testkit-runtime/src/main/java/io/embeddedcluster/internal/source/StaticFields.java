@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -27,13 +28,33 @@ final class StaticFields {
     /** {@return as {@link TestCode#staticSizes}} */
     static Map<String, Long> sizes(Class<?> test, TestCode code) {
         StaticFields fields = new StaticFields(code);
-        Stream.concat(fields.typesOfProject(test), Stream.of(test.getNestHost().getNestMembers()))
-                .distinct()
-                .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                .filter(field -> Modifier.isStatic(field.getModifiers()))
-                .forEach(field ->
-                        fields.read(field.getDeclaringClass().getSimpleName() + "." + field.getName(), field, null));
+        try {
+            fields.classesOf(test)
+                    .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                    .filter(field -> Modifier.isStatic(field.getModifiers()) && fields.mayCollect(field.getType()))
+                    .forEach(field -> fields.read(
+                            field.getDeclaringClass().getSimpleName() + "." + field.getName(), field, null));
+        } catch (LinkageError missingLibrary) {
+            // The earlier fields still count.
+        }
         return fields.sizes;
+    }
+
+    /** {@return the class of the test, the classes around a nested test, their superclasses, and the helpers that they declare} */
+    private Stream<Class<?>> classesOf(Class<?> test) {
+        return Stream.<Class<?>>iterate(
+                        test,
+                        Objects::nonNull,
+                        type -> Modifier.isStatic(type.getModifiers()) ? null : type.getEnclosingClass())
+                .flatMap(this::typesOfProject)
+                .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getDeclaredClasses())))
+                .distinct();
+    }
+
+    /** A read initializes the class of the field, which could start a container. So other fields stay unread. */
+    private boolean mayCollect(Class<?> type) {
+        return type.getName().startsWith("java.util.")
+                || typesOfProject(type).findAny().isPresent();
     }
 
     private Stream<Class<?>> typesOfProject(Class<?> first) {

@@ -53,7 +53,7 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
         return Optional.empty();
     }
 
-    /** Only the agent of a worker stops a thread. */
+    /** A worker has the agent that stops a thread. */
     private boolean stallsThread() {
         return first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.STALLS_THREAD));
     }
