@@ -100,6 +100,7 @@
     <archunit.version>1.5.0</archunit.version>
     <jackson.version>2.22.0</jackson.version>
     <asm.version>9.11.1</asm.version>
+    <commonmark.version>0.33.0</commonmark.version>
 
     <!-- The classes that the jar contains and the tests run. A module with the build step "link" names the result of this step. -->
     <published.classes>${project.build.outputDirectory}</published.classes>

@@ -162,7 +162,7 @@ class ExploredClustersTest {
                 .as(build.summary())
                 .singleElement()
                 .asString()
-                .contains("just after HSETNX of key leader");
+                .contains("Just after HSETNX of key leader");
         assertThat(build.summary()).contains("passed: lose-request [1]");
     }
 

@@ -40,7 +40,7 @@ class ExploredLatenessTest {
     @Test
     void retryThatTakesAFreeLockIsNoFind() {
         assertThat(summary(TwoCallersTestCase.class, "lose-answer,late-,DEL"))
-                .contains(" 0 violations", "no rule shows a bug: lose-request");
+                .contains(" 0 with a bug", "no rule shows a bug: lose-request");
     }
 
     @Test
@@ -51,13 +51,13 @@ class ExploredLatenessTest {
 
     @Test
     void repetitionIsAFind() {
-        assertThat(summary(RepeatingTestCase.class, "late-")).contains(" 1 violation");
+        assertThat(summary(RepeatingTestCase.class, "late-")).contains(" 1 with a bug, ");
     }
 
     @Test
     void warningMustComeInRealTimeToo() {
         assertThat(summary(OnlyInWorkerTestCase.class, "late-"))
-                .contains(" 0 violations", "not in the run that was to show it");
+                .contains(" 0 with a bug", "not in the run that was to show it");
     }
 
     @Testcontainers

@@ -40,13 +40,13 @@ class ExploredSetUpTest {
     @Test
     void startThatSwallowsItsErrorIsFound() {
         assertThat(summary(SilentTestCase.class))
-                .contains(" 1 deadline", "as soon as the servers run", "at(\"SCRIPT\").onCall(1).inject(\"outage\")");
+                .contains(
+                        " 1 with a bug, ", "as soon as the servers run", "at(\"SCRIPT\").onCall(1).inject(\"outage\")");
     }
 
     @Test
     void startThatFailsIsNoFind() {
-        assertThat(summary(LoudTestCase.class))
-                .contains(" 0 violations, 0 deadlines", "the start ended with an error, as it may");
+        assertThat(summary(LoudTestCase.class)).contains(" 0 with a bug", "the start ended with an error, as it may");
     }
 
     @Testcontainers

@@ -111,7 +111,7 @@ class KeptContextTest {
     @Test
     void wrongServiceIsFoundWithItsLine() throws IOException {
         assertThat(explore(DoublingTestCase.class))
-                .contains("DOUBLED  table shipments has \"hat\" twice")
+                .contains("DOUBLED  Table shipments has \"hat\" twice")
                 .containsPattern("  Line   .*Shipper.ship\\(KeptContextTest.java:\\d+\\) made the call")
                 .doesNotContain(NEW_CONTEXT);
     }
@@ -130,7 +130,7 @@ class KeptContextTest {
     @ParameterizedTest
     @MethodSource("statefulTests")
     void stateOfABeanCostsTheContext(Class<?> testCase, String reason) throws IOException {
-        assertThat(explore(testCase)).contains(NEW_CONTEXT + reason, " 0 violations, 0 deadlines, 0 unknown");
+        assertThat(explore(testCase)).contains(NEW_CONTEXT + reason, " 0 with a bug, 0 not judged");
     }
 
     @ParameterizedTest
@@ -147,22 +147,20 @@ class KeptContextTest {
         String kept = explore(testCase);
 
         assertThat(List.of(fresh, kept))
-                .allSatisfy(summary -> assertThat(summary).contains("DOUBLED  table shipments has \"hat\" twice"));
+                .allSatisfy(summary -> assertThat(summary).contains("DOUBLED  Table shipments has \"hat\" twice"));
         assertThat(counts(kept)).isEqualTo(counts(fresh));
     }
 
     @Test
     void failureThatDoesNotComeAgainIsNoPass() throws IOException {
         assertThat(explore(RareTestCase.class))
-                .contains(" 0 violations, 0 deadlines", "unknown: failed too rarely to blame the fault")
+                .contains(" 0 with a bug", "not judged: failed too rarely to blame the fault")
                 .doesNotContain(NEW_CONTEXT);
     }
 
     @Test
     void largerTransactionsAreTheSameWork() throws IOException {
-        assertThat(explore(BatchingTestCase.class))
-                .contains(" 0 violations, 0 deadlines")
-                .doesNotContain(NEW_CONTEXT);
+        assertThat(explore(BatchingTestCase.class)).contains(" 0 with a bug").doesNotContain(NEW_CONTEXT);
     }
 
     /** The testkit does not see the state of a bean in a static field. */

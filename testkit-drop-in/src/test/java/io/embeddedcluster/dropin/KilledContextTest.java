@@ -48,7 +48,7 @@ class KilledContextTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "just after OFFSET_COMMIT of group shipper",
+                        "Just after OFFSET_COMMIT of group shipper",
                         "the application context were killed",
                         "with -Dembeddedcluster.brokers=3",
                         "import " + World.class.getName() + " and " + DropIn.class.getName(),

@@ -56,9 +56,9 @@ class TutorialTest {
                 "request,close-,late-,outage,restart-,stall-,context,then,PRODUCE,METADATA,session,add-,IDLE,LOGIN");
 
         assertThat(build.summary())
-                .containsPattern("violation.*: expel-member ")
-                .containsPattern("violation.*: expel-members ")
-                .containsPattern("violation.*: lose-answer");
+                .containsPattern("  bug.*: expel-member ")
+                .containsPattern("  bug.*: expel-members ")
+                .containsPattern("  bug.*: lose-answer");
         assertThat(build.failures).hasSize(1);
     }
 
@@ -73,7 +73,7 @@ class TutorialTest {
         assertThat(build.failures)
                 .singleElement()
                 .asString()
-                .contains("LOST  table shipments lacks \"coat\"")
+                .contains("LOST  Table shipments lacks \"coat\"")
                 .doesNotContain("topic orders lacks");
     }
 

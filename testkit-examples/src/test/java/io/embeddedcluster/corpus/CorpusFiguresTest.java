@@ -26,7 +26,7 @@ class CorpusFiguresTest {
     private static final Path PAGE = Path.of("..", "verification", "testkit-benchmarks", "README.md");
     private static final int QUICK_SECONDS = 10;
     private static final int EARLY_RUN_COUNT = 20;
-    private static final Pattern RUN_OF_FIND = Pattern.compile("Found in run (\\d+)");
+    private static final Pattern RUN_OF_FIND = Pattern.compile("Found +in run (\\d+)");
 
     private final List<Class<?>> entries = Corpus.entries();
 

@@ -28,6 +28,7 @@ class CorpusReplayTest {
                 .as("%s in the plan of %s; %s", find.caseName(), Corpus.name(entry), wrong.reasons())
                 .anyMatch(row -> row.result().isFind());
 
+        RightCures.assertNoFindHasAnother(entry);
         // A correct call may fail too, if it leaves its data whole.
         boolean mayFail = Corpus.lastCases(entry).stream()
                 .anyMatch(row -> row.failure().startsWith(FindKind.HALF_DONE.toString()));

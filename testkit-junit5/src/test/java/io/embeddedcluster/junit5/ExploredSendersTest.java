@@ -44,7 +44,7 @@ class ExploredSendersTest {
 
     private static void requireOnlyTheServiceIsBlamed(Class<?> testCase) {
         assertThat(summary(testCase))
-                .contains(" 0 violations, 1 deadline, 0 unknown")
+                .contains(" 1 with a bug, 0 not judged")
                 .containsPattern("PRODUCE of topic orders .*\n  .*: refuse-records \\[3]\n(?! )")
                 .containsPattern("PRODUCE of topic refunds .*" + SPARED);
     }
@@ -72,7 +72,7 @@ class ExploredSendersTest {
     @Test
     void serviceIsBlamedAlthoughItSendsWithTheProducerOfTheTest() {
         assertThat(summary(SharedProducerTestCase.class))
-                .contains(" 0 violations, 1 deadline, 0 unknown")
+                .contains(" 1 with a bug, 0 not judged")
                 .containsPattern("PRODUCE of topic payments .*\n  .*: refuse-records \\[1]\n(?! )")
                 .containsPattern("PRODUCE of topic orders .*" + SPARED)
                 .containsPattern("PRODUCE of topic refunds .*" + SPARED);
@@ -81,7 +81,7 @@ class ExploredSendersTest {
     @Test
     void faultThatHitsTheTestByChanceHasNoResult() {
         assertThat(summary(ShiftingTestCase.class))
-                .contains(" 0 violations, 0 deadlines", "the fault reached the test's own call: refuse-records [3]");
+                .contains(" 0 with a bug", "the fault reached the test's own call: refuse-records [3]");
     }
 
     /** The service answers the second message on {@code orders} with a third message, and ignores the result of its send. */

@@ -190,7 +190,7 @@ class SendsOfMainSourcesTest {
     @Test
     void serviceIsBlamedForItsOwnMessageAlthoughAListenerOfTheTestAnswers() throws Exception {
         assertThat(Summaries.of(project.loadClass("shop.PlaysTheBank"), Map.of("fail", "none")))
-                .contains(" 0 violations, 1 deadline, 0 unknown", "nack [2]\n")
+                .contains(" 1 with a bug, 0 not judged", "nack [2]\n")
                 .doesNotContain("nack [1", "nack [3");
     }
 

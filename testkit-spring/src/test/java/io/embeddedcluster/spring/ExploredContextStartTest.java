@@ -36,7 +36,7 @@ class ExploredContextStartTest {
     void contextThatStartsDeafIsFound() {
         assertThat(summary(SilentTestCase.class))
                 .contains(
-                        "deadline: outage [1]",
+                        "bug: outage [1]",
                         "@TestPropertySource(properties = \"embeddedcluster.fault-at-start=outage at ");
     }
 
@@ -44,7 +44,7 @@ class ExploredContextStartTest {
     void contextThatFailsToStartIsNoFind() {
         assertThat(summary(LoudTestCase.class))
                 .contains(
-                        " 0 violations, 0 deadlines, ",
+                        " 0 with a bug, ",
                         "the start ended with an error, as it may: outage",
                         "  passed: late-message");
     }

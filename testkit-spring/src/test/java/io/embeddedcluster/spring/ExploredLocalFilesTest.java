@@ -87,21 +87,21 @@ class ExploredLocalFilesTest {
     @Test
     void countExactlyOnceHasNoFind() {
         assertThat(withSwitch(ExactTestCase.class, Map.of("except", OTHER_FAULTS, "seconds", "300")))
-                .contains("  passed: ", " 0 violations, 0 deadlines")
+                .contains("  passed: ", " 0 with a bug")
                 .doesNotContain("runs without faults");
     }
 
     @Test
     void runsInTheJvmOfTheTestDoNotMeetTheStoreOfTheOrdinaryRunAndLeaveIt() {
         assertThat(withSwitch(ExactTestCase.class, Map.of("workers", "0", "seconds", "1", "fail", "none")))
-                .contains(": judged ")
+                .contains(" passed, ")
                 .doesNotContain("runs without faults");
         assertThat(stores).isNotEmptyDirectory();
     }
 
     @Test
     void exploreTestLeavesNoStoreForTheNextBuild() {
-        assertThat(Summaries.of(AnnotatedTestCase.class, ONE_CASE)).contains(": judged ");
+        assertThat(Summaries.of(AnnotatedTestCase.class, ONE_CASE)).contains(" passed, ");
         assertThat(stores).doesNotExist();
     }
 

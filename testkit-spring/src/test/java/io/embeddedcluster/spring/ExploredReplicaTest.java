@@ -48,14 +48,12 @@ class ExploredReplicaTest {
 
     @Test
     void jobThatClaimsItsWorkPasses() {
-        assertThat(summary(ClaimedTestCase.class))
-                .contains(" 0 violations, 0 deadlines, 0 unknown", "passed: second-replica");
+        assertThat(summary(ClaimedTestCase.class)).contains(" 0 with a bug, 0 not judged", "passed: second-replica");
     }
 
     @Test
     void resultInTheMemoryOfTheSecondReplicaIsNotBlamed() {
-        assertThat(summary(MemoryTestCase.class))
-                .contains(" 0 violations, 0 deadlines, ", "has kept in the field Outbox.mails");
+        assertThat(summary(MemoryTestCase.class)).contains(" 0 with a bug, ", "has kept in the field Outbox.mails");
     }
 
     interface Mails extends Consumer<String> {}

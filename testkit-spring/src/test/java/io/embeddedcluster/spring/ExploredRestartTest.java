@@ -60,7 +60,7 @@ class ExploredRestartTest {
     @ValueSource(classes = {KafkaTestCase.class, RabbitTestCase.class, JmsTestCase.class, RedisTestCase.class})
     void rightOrderSurvivesTheRestart(Class<?> testCase) {
         assertThat(summary(testCase))
-                .contains(" 0 violations, 0 deadlines, ", "passed: restart-context")
+                .contains(" 0 with a bug, ", "passed: restart-context")
                 .doesNotContain("no result", "Not judged");
     }
 
@@ -79,7 +79,7 @@ class ExploredRestartTest {
     @Test
     void beanThatWorksOnlyAfterItsFirstStartIsNotBlamed() {
         assertThat(summary(OneStartTestCase.class))
-                .contains(" 0 violations, 0 deadlines, ", "the test also fails if its beans stop and start before it");
+                .contains(" 0 with a bug, ", "the test also fails if its beans stop and start before it");
     }
 
     /** Ignores each order while it is stopped. */

@@ -49,19 +49,18 @@ class ExploredSharedConnectionTest {
 
     @Test
     void secondDeliveryIsAWitness() {
-        assertThat(summary(OnceTestCase.class))
-                .contains("  violation: ", "MESSAGE of queue deposits has come again", " 0 deadlines, ");
+        assertThat(summary(OnceTestCase.class)).contains("  bug: ", "Queue deposits delivered ");
     }
 
     @Test
     void secondDeliveryToAListenerOfTheTestIsNoFind() {
         assertThat(summary(ListenerOfTestTestCase.class))
-                .contains(" 0 violations, 0 deadlines, ", "the fault reached the test's own call: lose-request");
+                .contains(" 0 with a bug, ", "the fault reached the test's own call: lose-request");
     }
 
     @Test
     void inputThatIsLostWithTheSharedConnectionIsNoFind() {
-        assertThat(summary(AtLeastOnceTestCase.class)).contains(" 0 violations, 0 deadlines, ");
+        assertThat(summary(AtLeastOnceTestCase.class)).contains(" 0 with a bug, ");
     }
 
     @EnableAutoConfiguration

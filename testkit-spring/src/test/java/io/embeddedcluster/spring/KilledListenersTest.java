@@ -54,7 +54,7 @@ class KilledListenersTest {
     @ValueSource(classes = {KafkaTestCase.class, RabbitTestCase.class, JmsTestCase.class})
     void correctListenerSurvivesEachKill(Class<?> testCase) {
         assertThat(summary(testCase))
-                .contains(" 0 violations, 0 deadlines, ")
+                .contains(" 0 with a bug, ")
                 .containsPattern("passed: .*kill-context-before")
                 .doesNotContain("Not tried at all", "no result");
     }
@@ -62,7 +62,7 @@ class KilledListenersTest {
     @Test
     void earlyAcknowledgementOfRabbitIsFound() {
         assertThat(summary(EarlyRabbitTestCase.class))
-                .containsPattern("  Fault  just after ACK .*the application context were killed");
+                .containsPattern("  Fault  Just after ACK .*the application context were killed");
     }
 
     abstract static class Shipper {

@@ -86,9 +86,9 @@ class SqlExplorationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            REPEATS_UNKNOWN_COMMIT     | violation: lose-answer | the COMMIT was done, and its answer was lost
+            REPEATS_UNKNOWN_COMMIT     | bug: lose-answer | the COMMIT was done, and its answer was lost
             SWALLOWS_DEADLOCK          | : deadlock             | was never stored in orders
-            KEEPS_READ_ONLY_CONNECTION | deadline: read-only    | a failover made the old connections to db read-only
+            KEEPS_READ_ONLY_CONNECTION | bug: read-only    | a failover made the old connections to db read-only
             """)
     void mistakeIsFound(Mistake mistake, String result, String story) {
         assertThat(explore(Server.POSTGRESQL, mistake, ONLY_STATEMENTS)).contains(result, story);
@@ -99,7 +99,7 @@ class SqlExplorationTest {
     void correctShopIsNotBlamed(Server server) {
         assertThat(explore(server, Mistake.NONE, "IDLE"))
                 .contains(
-                        " 0 violations, 0 deadlines, ",
+                        " 0 with a bug, ",
                         "COMMIT after INSERT into orders and UPDATE stock by shop",
                         "The testkit has not created the database behind db")
                 .doesNotContain("serialization-failure", "Empty")
@@ -117,7 +117,7 @@ class SqlExplorationTest {
                                 Mistake.KEEPS_READ_ONLY_CONNECTION.name(),
                                 "embeddedcluster.explore.except",
                                 ONLY_STATEMENTS)))
-                .contains(" 0 deadlines", "some deployments have, set embeddedcluster.explore.also=read-only.")
+                .contains(" 0 with a bug", "some deployments have, set embeddedcluster.explore.also=", "read-only")
                 .doesNotContain("read-only [");
     }
 

@@ -270,7 +270,7 @@ class ZeroMqExplorationTest {
         assertThat(outcome.failures()).isEmpty();
         assertThat(outcome.table())
                 .contains("kill-instance-before", "restart-instance", "SEND of link zeromq")
-                .contains(" 0 unknown, ")
+                .contains(" 0 not judged, ")
                 .doesNotContain("add-instance");
     }
 

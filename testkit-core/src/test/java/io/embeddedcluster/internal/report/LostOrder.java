@@ -58,12 +58,12 @@ final class LostOrder extends StagedCluster {
                         List.of("{\"id\":\"order-1\"}"),
                         "orders",
                         true,
-                        List.of(new MessageStory.Step("stored in orders", "", 8_000))),
+                        List.of(new MessageStory.Step(MessageStory.Stage.OTHER, "stored in orders", "", 8_000))),
                 new MessageStory(
                         "2",
                         List.of("{\"id\":\"order-10\"}"),
                         "other",
                         true,
-                        List.of(new MessageStory.Step("stored in other", "", 9_000))));
+                        List.of(new MessageStory.Step(MessageStory.Stage.OTHER, "stored in other", "", 9_000))));
     }
 }

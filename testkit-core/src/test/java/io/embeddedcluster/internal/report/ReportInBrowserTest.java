@@ -149,10 +149,10 @@ class ReportInBrowserTest {
                         "|A request or an answer is lost|A server dies or is replaced|No server is reachable,SET of key <b>größe|!1/3lose-answer|–|·");
 
         follow(".grid td:nth-child(2) a", "The message");
-        assertThat(browser.text("#status")).isEqualTo("Deadline");
+        assertThat(browser.text("#status")).isEqualTo("Bug");
         follow("#neighbours a:nth-child(2)", "The page does not have the run of this case.");
         follow("#neighbours a:nth-child(4)", "the test passed before the fault was over");
-        assertThat(browser.text("#page")).startsWith("Unknown").doesNotContain("No broken promise");
+        assertThat(browser.text("#page")).startsWith("Not judged").doesNotContain("No broken promise");
         follow("#neighbours a", "Result: 1 find.");
     }
 

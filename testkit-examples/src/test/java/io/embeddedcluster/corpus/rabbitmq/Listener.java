@@ -21,15 +21,25 @@ final class Listener {
     }
 
     private final boolean isAutoAck;
+    private final int prefetchCount;
     private BlockingQueue<Delivery> inbox;
     private AtomicBoolean isCancelled;
 
-    private Listener(boolean isAutoAck) {
+    private Listener(boolean isAutoAck, int prefetchCount) {
+        this.prefetchCount = prefetchCount;
         this.isAutoAck = isAutoAck;
     }
 
     static Worker start(Instance instance, boolean isAutoAck, Handler handler) {
-        Listener listener = new Listener(isAutoAck);
+        return start(instance, new Listener(isAutoAck, 1), handler);
+    }
+
+    /** As above, but the server delivers many messages before their acknowledgements, as it does for most consumers. */
+    static Worker startWithPrefetch(Instance instance, Handler handler) {
+        return start(instance, new Listener(false, 250), handler);
+    }
+
+    private static Worker start(Instance instance, Listener listener, Handler handler) {
         Reconnecting client = new Reconnecting(instance, listener::subscribe);
         return new Worker(() -> client.attempt(channel -> listener.next(channel, handler)), client);
     }
@@ -39,7 +49,7 @@ final class Listener {
         AtomicBoolean cancelled = new AtomicBoolean();
         inbox = deliveries;
         isCancelled = cancelled;
-        channel.basicQos(1);
+        channel.basicQos(prefetchCount);
         channel.basicConsume(
                 "orders", isAutoAck, (tag, delivery) -> deliveries.add(delivery), tag -> cancelled.set(true));
     }

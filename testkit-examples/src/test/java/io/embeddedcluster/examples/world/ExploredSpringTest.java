@@ -76,7 +76,7 @@ class ExploredSpringTest {
                 .asString()
                 .contains(
                         "CounterTestCase#counts: ",
-                        " passed, 0 violations, 0 deadlines, ",
+                        " passed, 0 with a bug, ",
                         "\nFETCH of topic orders by client consumer-counting-#\n")
                 .doesNotContain("The cases run");
         assertThat(CONTEXT_COUNT).as("contexts outside of the workers").hasValue(1);

@@ -26,14 +26,14 @@ class ExplorationResultTest {
     private static final String FAIL = "embeddedcluster.explore.fail=";
 
     @Test
-    void firstLineCountsTheCasesAndAWriteThatTheTestHasMissedIsANote() {
+    void firstLinesCountTheCasesAndAWriteThatTheTestHasMissedIsANote() {
         EngineExecutionResults results = run(CarelessTestCase.class);
 
         assertThat(failures(results)).isEmpty();
-        assertThat(summary(results).lines().findFirst().orElseThrow().replaceAll(".*#| in \\d+ s", ""))
-                .isEqualTo(
-                        "test: judged 2 of 2 cases: 2 passed, 0 violations, 0 deadlines, 0 unknown, 0 not tried. 1 note. Not tried at all: kills and pauses of the application,"
-                                + " because the test has no world.application; the link db, because no client has used it.");
+        assertThat(summary(results).replaceAll("\\A.*#| in \\d+ s", ""))
+                .startsWith(
+                        "test: no bug.\n2 cases: 2 passed, 0 with a bug, 0 not judged, 0 not tried.\nNot tried at all: kills and pauses of the application,"
+                                + " because the test has no world.application.\nNot tried at all: the link db, because no client has used it.");
         assertThat(summary(results))
                 .contains(
                         "\nNote: after lose-answer at the middle INCR of key count, key count has \"2\", and \"1\" without faults (wrong).\n");
@@ -55,7 +55,8 @@ class ExplorationResultTest {
     @Test
     void retryOfAnIdempotentWriteIsNoNote() {
         assertThat(summary(run(IdempotentTestCase.class, Explorations.WITHOUT_WORKERS)))
-                .contains(" 1 passed, ", " 0 notes.");
+                .contains(" 1 passed, ")
+                .doesNotContain("Note: ");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -136,7 +137,7 @@ class ExplorationResultTest {
         EngineExecutionResults results = run(AcceptedTestCase.class);
 
         assertThat(failures(results)).isEmpty();
-        assertThat(summary(results)).contains(" 0 violations, 0 deadlines, 1 accepted, ");
+        assertThat(summary(results)).contains(" 0 with a bug, 1 accepted, ");
         assertThat(summary(results))
                 .contains("of key cuont) matches no fault at any moment")
                 .doesNotContain("Line 2 of");

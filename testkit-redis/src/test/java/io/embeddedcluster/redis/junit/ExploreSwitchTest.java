@@ -46,13 +46,13 @@ class ExploreSwitchTest {
                         .map(event -> event.getTestDescriptor().getDisplayName()))
                 .containsExactly("aCounts[exploration]");
         assertThat(failures(results)).singleElement().satisfies(failure -> {
-            assertThat(failure).hasMessageContaining("\n  Fault  just after INCR of key count (call 1), ");
+            assertThat(failure).hasMessageContaining("\n  Fault  Just after INCR of key count (call 1), ");
             assertThat(failure.getSuppressed())
                     .anyMatch(note -> note.getMessage().contains("ShopTestCase#aCounts has found this failure"));
         });
         assertThat(summaries(results))
                 .satisfiesExactly(
-                        summary -> assertThat(summary).contains("#aCounts: ", "  violation: lose-answer [1]"),
+                        summary -> assertThat(summary).contains("#aCounts: ", "  bug: lose-answer [1]"),
                         summary -> assertThat(summary)
                                 .contains(
                                         "#bNeedsTheFirstTest: not explored, because the test cannot be repeated from a known state",

@@ -61,21 +61,21 @@ class ExploreTestTest {
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.getMessage())
                         .startsWith("""
-WRONG  key count has "2", and "1" without faults.
-  Fault  just after INCR of key count (call 1), the answer of redis-1 was lost with its connection.
+WRONG  Key count has "2", and "1" without faults.
+  Fault  Just after INCR of key count (call 1), the answer of redis-1 was lost with its connection.
 """)
                         .containsSubsequence(
                                 "\n  Then   ",
-                                "a server has executed INCR of key count more often.",
+                                "INCR of key count came twice, and once without faults.",
                                 "\n  Test   ExploreTestTest.java:",
-                                " [count] expected: \"1\" but was: \"2\". Found in run ",
+                                " [count] expected: \"1\" but was: \"2\".",
                                 "\n  Cure   ",
-                                "docs/mistakes.md#a-write-is-done-twice",
+                                "/mistakes.html#a-write-is-done-twice",
                                 "\n  Again  To repeat it",
                                 "world.faults().at(\"INCR of key count\").onCall(1).inject(\"lose-answer\");",
                                 "\n  Page   file:"));
         assertThat(summary(results))
-                .contains("  violation: lose-answer [1]\n", "  violation like an earlier case: close-after [1]");
+                .contains("  bug: lose-answer [1]\n", "  bug like an earlier case: close-after [1]");
         assertThat(failures(run(RepeatingTestCase.class)))
                 .singleElement()
                 .asString()
@@ -87,7 +87,7 @@ WRONG  key count has "2", and "1" without faults.
         assertThat(file.get("version").getAsInt()).isOne();
         assertThat(file.getAsJsonArray("cases").get(0).toString())
                 .startsWith(
-                        "{\"name\":\"lose-answer at the middle INCR of key count\",\"faults\":[{\"moment\":\"INCR of key count\",\"call\":1,\"fault\":\"lose-answer\"}],\"result\":\"FOUND\",\"failure\":\"WRONG  key count ");
+                        "{\"name\":\"lose-answer at the middle INCR of key count\",\"faults\":[{\"moment\":\"INCR of key count\",\"call\":1,\"fault\":\"lose-answer\"}],\"result\":\"FOUND\",\"failure\":\"WRONG  Key count ");
     }
 
     @EmbeddedRedis(cluster = false)
@@ -197,7 +197,9 @@ WRONG  key count has "2", and "1" without faults.
         parts.addAll(cases(run(RandomKeyTestCase.class, "embeddedcluster.explore.shard=2/2")));
 
         assertThat(failures(whole)).isEmpty();
-        assertThat(summary(whole)).contains("\nSADD\n  passed: lose-answer [1]").contains(" 0 unknown, 0 not tried.");
+        assertThat(summary(whole))
+                .contains("\nSADD\n  passed: lose-answer [1]")
+                .contains(" 0 not judged, 0 not tried.");
         assertThat(parts).containsExactlyInAnyOrderElementsOf(all);
     }
 
@@ -222,7 +224,7 @@ WRONG  key count has "2", and "1" without faults.
 
         assertThat(failures(results)).singleElement().asString().contains("but was: \"2\"");
         assertThat(summary(results))
-                .contains(" 2 violations, ", "  violation like an earlier case: ", "  passed: lose-request [1]");
+                .contains(" 2 with a bug, ", "  bug like an earlier case: ", "  passed: lose-request [1]");
     }
 
     @EmbeddedRedis(cluster = false)

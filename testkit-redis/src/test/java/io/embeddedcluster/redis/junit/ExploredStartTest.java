@@ -34,7 +34,7 @@ class ExploredStartTest {
     void startThatSwallowsItsErrorIsFound() {
         assertThat(explore(SilentTestCase.class))
                 .contains(
-                        " 1 deadline, ",
+                        " 1 with a bug, ",
                         "at(\"START by gate\").onCall(1).inject(\"outage\")",
                         "gate-1 has not come to any server");
     }
@@ -47,7 +47,7 @@ class ExploredStartTest {
     @Test
     void startBeforeTheTestMethodGetsFaultsToo() {
         assertThat(explore(EarlyTestCase.class))
-                .contains(" 1 deadline, ", "give the first @BeforeEach method a parameter World world");
+                .contains(" 1 with a bug, ", "give the first @BeforeEach method a parameter World world");
     }
 
     @EmbeddedRedis(cluster = false)

@@ -92,9 +92,9 @@ class ExploredSuiteTest {
 
         assertThat(failures(first)).isEmpty();
         assertThat(String.join("", summaries(first)))
-                .containsSubsequence("#bIsShort: judged ", "#aIsLong: not explored, because the time of");
+                .containsSubsequence("#bIsShort: no bug", "#aIsLong: not explored, because the time of");
         assertThat(String.join("", summaries(second)))
-                .containsSubsequence("#aIsLong: judged ", "#bIsShort: not explored, because the time of");
+                .containsSubsequence("#aIsLong: no bug", "#bIsShort: not explored, because the time of");
     }
 
     @EmbeddedRedis(cluster = false)

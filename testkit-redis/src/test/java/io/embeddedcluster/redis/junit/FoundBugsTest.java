@@ -49,7 +49,7 @@ class FoundBugsTest {
     void lossIsFoundBehindAnyWait(Class<?> testCase) {
         assertThat(explore(testCase))
                 .contains(
-                        "  violation: lose-answer [2]",
+                        "  bug: lose-answer [2]",
                         "message \"hat\" was taken from orders for client #1, but the answer never left the server");
     }
 
@@ -84,8 +84,7 @@ class FoundBugsTest {
     @ParameterizedTest
     @ValueSource(classes = {HeartbeatTestCase.class, OwnExceptionTestCase.class})
     void doubleCountIsAViolation(Class<?> testCase) {
-        assertThat(explore(testCase))
-                .contains(" 1 violation, 0 deadlines, ", "key count has \"2\", and \"1\" without faults");
+        assertThat(explore(testCase)).contains(" 1 with a bug, ", "Key count has \"2\", and \"1\" without faults");
     }
 
     static class HeartbeatTestCase extends Shop {
@@ -110,7 +109,7 @@ class FoundBugsTest {
 
     @Test
     void lockThatRefusesItsOnlyClientIsAViolation() {
-        assertThat(explore(LockTestCase.class)).contains(" 1 violation, ", "and then a further write of this kind");
+        assertThat(explore(LockTestCase.class)).contains(" 1 with a bug, ", "and then a further write of this kind");
     }
 
     static class LockTestCase extends Shop {
@@ -132,7 +131,7 @@ class FoundBugsTest {
     @Test
     void lossThatDependsOnARaceIsFound() {
         assertThat(explore(RaceTestCase.class))
-                .contains("still undone at the test's deadline: lose-answer")
+                .contains("bug: lose-answer")
                 .containsPattern("The test failed \\d+ s after the fault, and \\d+ s after the servers had recovered");
     }
 
@@ -213,9 +212,9 @@ class FoundBugsTest {
     @Test
     void surplusIsAViolationAlthoughTheApplicationWorksOnButAHastyTestIsNot() {
         assertThat(summary(run(SurplusTestCase.class, ONLY_WARN)))
-                .contains("  violation: kill-instance-after [2]", "list shipped has 5 values, and 3 without faults");
+                .contains("  bug: kill-instance-after [2]", "List shipped has 5 values, and 3 without faults");
         assertThat(summary(run(HastyTestCase.class, ONLY_WARN)))
-                .contains(" 0 violations, 0 deadlines, ", "passed: kill-instance-after [1, 2, 3]");
+                .contains(" 0 with a bug, ", "passed: kill-instance-after [1, 2, 3]");
     }
 
     /** After each start, the worker ships all orders. */
@@ -266,7 +265,7 @@ class FoundBugsTest {
     @Test
     void duplicateIsAViolationAlthoughALesserWriteIsMissingAndAnotherComesLate() {
         assertThat(summary(run(UntidyTestCase.class, ONLY_WARN, "embeddedcluster.explore.except=SET")))
-                .contains("  violation: kill-instance-after [2]");
+                .contains("  bug: kill-instance-after [2]");
     }
 
     /** Only the first start of the worker writes a receipt. A later start cleans up, a second after its work. */
@@ -294,7 +293,7 @@ class FoundBugsTest {
     @Test
     void waitThatEndsWhileTheTestkitHoldsTheTestIsNoViolation() {
         assertThat(summary(run(ImpatientTestCase.class, ONLY_WARN)))
-                .contains(" 0 violations, 0 deadlines, ", "passed: kill-instance-after [1, 2, 3]");
+                .contains(" 0 with a bug, ", "passed: kill-instance-after [1, 2, 3]");
     }
 
     /** The test allows duplicates. But after a kill, the worker still works at the end of the wait. */

@@ -46,12 +46,12 @@ class FurtherCasesTest {
     @Test
     void secondFaultHitsTheErrorPath() {
         assertThat(explore(ErrorPathTestCase.class))
-                .contains("deadline: lose-request then lose-request at SADD of key parked by shipper");
+                .contains("bug: lose-request then lose-request at SADD of key parked by shipper");
     }
 
     @Test
     void eachCallGetsItsFault() {
-        assertThat(explore(OneCallTestCase.class)).contains("deadline: lose-request [2]");
+        assertThat(explore(OneCallTestCase.class)).contains("bug: lose-request [2]");
     }
 
     @Test
@@ -63,7 +63,7 @@ class FurtherCasesTest {
                                         ONLY_WARN,
                                         ExplorationSpec.BEYOND_PLAN + "=true",
                                         "embeddedcluster.explore.except=answer,close,late,outage,restart,pause,add-,before,unnoticed,START,IDLE,EFFECT")))
-                .contains("deadline: lose-request then kill-instance-after");
+                .contains("bug: lose-request then kill-instance-after");
     }
 
     /** After an error, the shipper moves an order from its durable outbox into its memory, and ships this order last. */

@@ -58,7 +58,7 @@ class LateFailuresTest {
     private static void assertUnknown(EngineExecutionResults results, String reason) throws IOException {
         assertThat(failures(results)).isEmpty();
         assertThat(summary(results))
-                .contains(" 0 violations, 0 deadlines, ", "no result: ")
+                .contains(" 0 with a bug, ", "no result: ")
                 .doesNotContain("outside of the test method");
         assertThat(file(results).toString()).contains("an instance has failed after the test: ", reason);
     }

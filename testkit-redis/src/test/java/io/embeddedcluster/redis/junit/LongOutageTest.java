@@ -41,14 +41,14 @@ class LongOutageTest {
     void patientWriterPassesBehindAnyWait(Class<?> testCase) {
         assertThat(summary(run(testCase, ONLY_WARN, ONLY_OUTAGES)))
                 .containsPattern("  passed: .*long-outage")
-                .contains(" 0 violations, 0 deadlines, ");
+                .contains(" 0 with a bug, ");
     }
 
     @Test
     void writerThatGivesUpAfterAMinuteIsFound() {
         assertThat(summary(run(ImpatientTestCase.class, ONLY_WARN, ONLY_OUTAGES)))
                 .contains(
-                        "deadline: long-outage [1]",
+                        "bug: long-outage [1]",
                         ", redis-1 was out of reach for 150 seconds",
                         "A plain test must wait for the time of the fault too");
     }
@@ -56,13 +56,13 @@ class LongOutageTest {
     @Test
     void consumerOfAnotherSystemMeetsAnOutageOfFiveMinutes() {
         assertThat(summary(run(ConsumerTestCase.class, ONLY_WARN, ONLY_OUTAGES + ",LPOP")))
-                .contains("deadline: very-long-outage", ", store was out of reach for 330 seconds");
+                .contains("bug: very-long-outage", ", store was out of reach for 330 seconds");
     }
 
     @Test
     void timeInARepeatedReadIsNoWait() {
         assertThat(summary(run(LateReadTestCase.class, ONLY_WARN, ONLY_OUTAGES)))
-                .contains(" 0 violations, 0 deadlines, ", "GET of key lock");
+                .contains(" 0 with a bug, ", "GET of key lock");
     }
 
     @Test

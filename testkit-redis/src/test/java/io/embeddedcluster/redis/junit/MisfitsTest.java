@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MisfitsTest {
 
     private static final String ONE_WORKER = "embeddedcluster.explore.workers=1";
-    private static final String VERDICT = " s: 1 passed, 1 violation, 0 deadlines, 0 unknown, 0 not tried";
+    private static final String VERDICT = " s: 1 passed, 1 with a bug, 0 not judged, 0 not tried";
     private static final String WITHOUT_AGENT =
             "The testkit sees only the calls in which the test's own thread waits, because ";
     private static final String JAVA =

@@ -62,7 +62,7 @@ class NoFalseAlarmTest {
     @Test
     void secondRequestForAnUnknownScriptIsNoNote() {
         assertThat(summaryOfGreen(ScriptTestCase.class))
-                .contains(" 0 notes.")
+                .doesNotContain("Note: ")
                 .containsPattern("EVALSHA of key cart\n  passed: .*lose-answer");
     }
 
@@ -82,7 +82,7 @@ class NoFalseAlarmTest {
     @Test
     void honestErrorAfterTheTimeoutOfAClientIsNoDeadline() {
         assertThat(summary(run(SlowErrorTestCase.class, NO_PAIRS)))
-                .contains(" 0 violations, 0 deadlines, ", "failed, and no rule shows a bug: lose-answer");
+                .contains(" 0 with a bug, ", "failed, and no rule shows a bug: lose-answer");
     }
 
     /** Redisson waits three seconds for an answer. */

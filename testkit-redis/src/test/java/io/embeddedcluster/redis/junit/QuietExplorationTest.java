@@ -56,7 +56,11 @@ class QuietExplorationTest {
         assertThat(red).doesNotContain(CHATTER);
         assertThat(Files.readString(Path.of(red.get(1).replace("Output of the application: ", ""))))
                 .containsOnlyOnce(CHATTER);
-        assertThat(red.get(2)).matches("Confirmed after \\d+ s: WRONG  key count .*");
+        assertThat(red.get(2)).matches("Confirmed after \\d+ s: a bug of .*RedTestCase#test, under .*");
+        assertThat(String.join("\n", red))
+                .containsOnlyOnce("WRONG  Key count")
+                .containsOnlyOnce("\n  Again  ")
+                .contains("To accept this find");
     }
 
     @EmbeddedRedis(cluster = false)

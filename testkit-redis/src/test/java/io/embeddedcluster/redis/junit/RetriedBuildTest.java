@@ -33,7 +33,7 @@ class RetriedBuildTest {
         "embeddedcluster.explore=true", "embeddedcluster.explore.seconds=1", WITHOUT_WORKERS
     };
     private static final String KEPT = " has failed in this build, and a retry does not undo this failure: ";
-    private static final String FIND = "\n  Fault  just after INCR of key count (call 1), ";
+    private static final String FIND = "\n  Fault  Just after INCR of key count (call 1), ";
 
     /** Surefire selects the failed tests and containers by their unique ids. */
     private static EngineExecutionResults retry(EngineExecutionResults attempt) {
@@ -79,7 +79,7 @@ class RetriedBuildTest {
             attempt = execute(DiscoverySelectors.selectClass(SwitchedTestCase.class)); // as Gradle does
 
             assertThat(failures(attempt).get(0))
-                    .hasMessageContaining("SwitchedTestCase#test" + KEPT + "WRONG  key count");
+                    .hasMessageContaining("SwitchedTestCase#test" + KEPT + "WRONG  Key count");
             assertThatOnlyTheExplorationHasFailed(attempt);
             assertThat(summaries(attempt)).isEmpty();
             endOf(attempt);
@@ -98,7 +98,7 @@ class RetriedBuildTest {
     void findOfAnAnnotatedTestFailsItsRetryWithoutARun() {
         EngineExecutionResults retried = retry(run(AnnotatedTestCase.class, SETTINGS));
 
-        assertThat(failures(retried)).singleElement().asString().contains("#test" + KEPT, "1 violation");
+        assertThat(failures(retried)).singleElement().asString().contains("#test" + KEPT, ": 1 bug (wrong).");
         assertThat(retried.testEvents().count()).isZero();
     }
 
@@ -141,7 +141,7 @@ class RetriedBuildTest {
         EngineExecutionResults retried = retry(first);
 
         assertThat(failures(retried)).isEmpty();
-        assertThat(summaries(retried)).singleElement().asString().contains("#test: judged ");
+        assertThat(summaries(retried)).singleElement().asString().contains("#test: 1 bug");
     }
 
     @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)

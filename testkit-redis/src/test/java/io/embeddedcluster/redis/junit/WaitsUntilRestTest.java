@@ -82,8 +82,8 @@ class WaitsUntilRestTest {
                         run(WaitingTestCase.class, ONLY_WARN, ONLY_LOST_REQUESTS, "wait=" + wait, "millis=" + millis)))
                 .contains(
                         "SADD of key paid\n  passed: lose-request [1]",
-                        "SADD of key packed\n  still undone at the test's deadline: lose-request [1]",
-                        "key packed lacks \"coat\"");
+                        "SADD of key packed\n  bug: lose-request [1]",
+                        "Key packed lacks \"coat\"");
     }
 
     abstract static class Configured extends Shop {
@@ -189,7 +189,7 @@ class WaitsUntilRestTest {
                 .as(summary(results))
                 .singleElement()
                 .asString()
-                .contains("just before SADD of key mailed", "world.await().isAtRest();");
+                .contains("Just before SADD of key mailed", "world.await().isAtRest();");
     }
 
     @Test
@@ -241,7 +241,7 @@ class WaitsUntilRestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, still undone at the test's deadline", "true, passed"})
+    @CsvSource({"false, bug", "true, passed"})
     void lateWorkOfTheLastRoundIsJudged(boolean isMended, String result) {
         assertThat(summary(run(
                         LoopTestCase.class,
@@ -280,7 +280,7 @@ class WaitsUntilRestTest {
     @Test
     void roundsThatNeverBeganAreNoLoss() {
         assertThat(summary(run(EarlyEndTestCase.class, ONLY_WARN, ONLY_LOST_REQUESTS + ",RPUSH,LRANGE,coat,scarf")))
-                .contains("Find: DOUBLED  key mails has \"hat\" twice")
+                .contains("Find: DOUBLED  Key mails has \"hat\" twice")
                 .doesNotContain("(lost)");
     }
 

@@ -96,7 +96,7 @@ class WorkersTest {
     void findDoesNotUseUpTheTimeOfTheOtherCases() {
         EngineExecutionResults results = run(SlowFindTestCase.class, "embeddedcluster.explore.workers=1");
 
-        assertThat(summary(results)).contains(" s: 1 passed, 1 violation, 0 deadlines, 0 unknown, 0 not tried");
+        assertThat(summary(results)).contains(" s: 1 passed, 1 with a bug, 0 not judged, 0 not tried");
     }
 
     /** The run that shows the find lasts as long as the whole exploration may. */
@@ -182,7 +182,7 @@ class WorkersTest {
     void failureThatNeedsLateTimersIsNoFind() {
         EngineExecutionResults results = run(CountedSleepsTestCase.class, TWO, "embeddedcluster.explore.fail=none");
 
-        assertThat(summary(results)).contains("0 violations, 0 deadlines", "but not in the run that was to show it");
+        assertThat(summary(results)).contains(" 0 with a bug", "but not in the run that was to show it");
     }
 
     /** After an error, the application counts short sleeps for 12 s. With long jumps, they would need three minutes. */
@@ -292,7 +292,7 @@ class WorkersTest {
 
             results.testEvents()
                     .assertStatistics(tests -> tests.started(2).succeeded(1).failed(1));
-            assertThat(failures(results)).singleElement().asString().contains("but was: \"2\". Found in run ");
+            assertThat(failures(results)).singleElement().asString().contains("but was: \"2\".", "Found  in run ");
             assertThat(summary(results)).contains("TestCase#test: ").doesNotContain("The cases run");
         }
     }

@@ -25,7 +25,27 @@ public record MessageStory(String id, List<String> contents, String place, boole
      * @param action some words that are equal in each run with the same step, as in {@code stored in orders}
      * @param detail the client, the offset and other facts that can differ between two runs
      */
-    public record Step(String action, String detail, long micros) {}
+    public record Step(Stage stage, String action, String detail, long micros) {}
+
+    /** What a step means for the message, in each system. */
+    public enum Stage {
+        STORED,
+        /** A consumer gets the message, and must confirm it. */
+        DELIVERED,
+        /** A consumer gets the message, and the server forgets it. */
+        TAKEN,
+        /** A consumer has committed, acknowledged or accepted the message. */
+        CONFIRMED,
+        /** The server has given up the message, or a consumer has rejected it. */
+        DROPPED,
+        /** A request has failed, or has left the message as it was. */
+        OTHER
+    }
+
+    /** {@return the partition of a Kafka record, which its id begins with; for other messages, the place} */
+    public String lane() {
+        return id.startsWith(place + "-") && id.contains("@") ? id.substring(0, id.lastIndexOf('@')) : place;
+    }
 
     /** {@return the same story on another clock} */
     public MessageStory at(LongUnaryOperator otherMicros) {
@@ -35,7 +55,8 @@ public record MessageStory(String id, List<String> contents, String place, boole
                 place,
                 isStored,
                 steps.stream()
-                        .map(step -> new Step(step.action(), step.detail(), otherMicros.applyAsLong(step.micros())))
+                        .map(step -> new Step(
+                                step.stage(), step.action(), step.detail(), otherMicros.applyAsLong(step.micros())))
                         .toList());
     }
 }

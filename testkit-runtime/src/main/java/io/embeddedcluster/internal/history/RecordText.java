@@ -1,11 +1,13 @@
 package io.embeddedcluster.internal.history;
 
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Turns keys, values and effects into texts of a limited length. Different originals give different texts. */
@@ -14,6 +16,10 @@ public final class RecordText {
     private static final int MAX_CHARACTERS = 120;
     private static final int SHOWN_CHARACTERS = 80;
     private static final int DIGEST_BYTES = 16;
+
+    /** Kafka's serializers write an int or a long like this. Bytes of 128 and more are no UTF-8, so such a number is hexadecimal already. */
+    private static final Pattern BINARY_NUMBER =
+            Pattern.compile("(?<=^|, )\\x00(\\p{ASCII}{7}|\\p{ASCII}{3})(?=\\z|, )");
 
     private RecordText() {}
 
@@ -44,9 +50,12 @@ public final class RecordText {
         return new String(shown.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    /** {@return a text for a message: in quotes, and on one line} */
+    /** {@return a text for a message: in quotes, and on one line} A field with the bytes of a small number shows this number. */
     public static String quoted(String text) {
-        return '"' + text.replaceAll("\\p{Cntrl}", "?") + '"';
+        String withNumbers = BINARY_NUMBER
+                .matcher(text)
+                .replaceAll(bytes -> new BigInteger(bytes.group().getBytes(StandardCharsets.UTF_8)).toString());
+        return '"' + withNumbers.replaceAll("\\p{Cntrl}", "?") + '"';
     }
 
     private static byte[] digest(String text) {

@@ -3,7 +3,9 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.junit.platform.AutoDetection;
+import io.embeddedcluster.internal.junit.platform.BuildTool;
 import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
@@ -27,6 +29,12 @@ public final class ExploreListener implements TestExecutionListener {
             AutoDetection.enable(AutoDetection.parametersOf(plan));
         }
         JunitExplorer.planBegins(isOn);
+        if (BuildTool.MAVEN.isCaller()) {
+            JunitExplorer.mavenBegins(plan.getRoots().stream()
+                    .flatMap(engine -> plan.getChildren(engine).stream())
+                    .map(TestIdentifier::getUniqueId)
+                    .toList());
+        }
     }
 
     @Override

@@ -34,9 +34,14 @@ public final class FailureFile {
 
     private FailureFile() {}
 
-    /** Lets the page of this test compare its run with a run without faults. */
-    public static void compareWith(ExtensionContext test, Picture withoutFaults) {
+    /**
+     * Lets the page of this test compare its run with a run without faults.
+     *
+     * @param failure for the page, because JUnit can get a shorter failure
+     */
+    public static void compareWith(ExtensionContext test, Picture withoutFaults, Throwable failure) {
         test.getStore(NAMESPACE).put(Picture.class, withoutFaults);
+        test.getStore(NAMESPACE).put(String.class, failure.toString());
     }
 
     /**
@@ -69,7 +74,8 @@ public final class FailureFile {
         try {
             Files.createDirectories(ReportFolder.ofTests());
             Path file = pageOf(test);
-            Report report = new Report(name(test), failure.toString(), beginMicros);
+            String whole = test.getStore(NAMESPACE).get(String.class, String.class);
+            Report report = new Report(name(test), whole == null ? failure.toString() : whole, beginMicros);
             try (OutputStream out = new FileOutputStream(file.toFile())) {
                 Picture withoutFaults = test.getStore(NAMESPACE).get(Picture.class, Picture.class);
                 report.write(timeline, withoutFaults == null ? Picture.NONE : withoutFaults, out);

@@ -116,6 +116,11 @@ public record Hit(
                 Set.of(FaultType.Trait.NEEDS_INSTANCE, FaultType.Trait.HITS_CONTEXT, FaultType.Trait.STALLS_THREAD));
     }
 
+    /** {@return whether the fault ends the application without a shutdown} */
+    public boolean killsApplication() {
+        return strikesApplication() && fault.startsWith("kill-");
+    }
+
     private boolean isWrite() {
         return isCall() && call.role() != RequestRole.READS;
     }

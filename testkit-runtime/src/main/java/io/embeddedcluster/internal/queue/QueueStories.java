@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.queue;
 
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.effect.MessageStory.Stage;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
 import io.embeddedcluster.internal.queue.QueueEvent.Kind;
@@ -39,9 +40,20 @@ final class QueueStories {
                 events.stream().anyMatch(event -> event.kind() == Kind.SENT),
                 events.stream()
                         .limit(MessageStory.MOST_STEPS)
-                        .map(event ->
-                                new MessageStory.Step(action(event) + event.queue(), detail(event), event.micros()))
+                        .map(event -> new MessageStory.Step(
+                                stage(event), action(event) + event.queue(), detail(event), event.micros()))
                         .toList());
+    }
+
+    private static Stage stage(QueueEvent event) {
+        return switch (event.kind()) {
+            case SENT -> Stage.STORED;
+            case DELIVERED -> Stage.DELIVERED;
+            case TAKEN -> Stage.TAKEN;
+            case ACKNOWLEDGED -> Stage.CONFIRMED;
+            case REMOVED, DISCARDED, VANISHED -> Stage.DROPPED;
+            case SKIPPED, UNSEEN -> Stage.OTHER;
+        };
     }
 
     private static String action(QueueEvent event) {

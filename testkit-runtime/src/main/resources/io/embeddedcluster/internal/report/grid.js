@@ -3,10 +3,10 @@
 
 /** The classes of results, the most serious first. Each has a sign, so the grid needs no colors. */
 const RESULTS = {
-  VIOLATION: { sign: '✕', word: 'Violation', tone: 'BROKEN' },
-  DEADLINE: { sign: '!', word: 'Deadline', tone: 'BROKEN' },
+  VIOLATION: { sign: '✕', word: 'Bug', tone: 'BROKEN' },
+  DEADLINE: { sign: '✕', word: 'Bug', tone: 'BROKEN' },
   ACCEPTED: { sign: 'a', word: 'Accepted', tone: 'ACCEPTED' },
-  UNKNOWN: { sign: '?', word: 'Unknown', tone: 'UNKNOWN' },
+  UNKNOWN: { sign: '?', word: 'Not judged', tone: 'UNKNOWN' },
   PASSED: { sign: '✓', word: 'Passed', tone: 'PASSED' },
   NOT_TRIED: { sign: '·', word: 'Not tried', tone: 'NOT_TRIED' },
   SPARED: { sign: '–', word: 'Spared', tone: 'SPARED' },
@@ -47,16 +47,17 @@ function showGrid() {
     section('One fault', singles, table),
     section('The second of two faults', pairs, table),
     section('Remarks', grid.remarks.map(remark => [remark]), list),
-    section('Why results are unknown', unknown.map(([reason, same]) => [link(same[0].anchor, '', counted(same.length, 'case')), `: ${reason}`]), list),
+    section('Why cases were not judged', unknown.map(([reason, same]) => [link(same[0].anchor, '', counted(same.length, 'case')), `: ${reason}`]), list),
     section('Notes', noted.map(each => [link(each.anchor, '', each.name), `: ${each.notes.join('; ')}`]), list),
   );
   byId('exploration').hidden = false;
 }
 
 function legend() {
-  const byCategory = groupBy(grid.cases, each => each.category);
-  const entries = Object.keys(RESULTS).map(category => element('span', '', mark(category), ` ${RESULTS[category].word.toLowerCase()}: ${byCategory.get(category)?.length ?? 0}`));
-  return element('p', 'legend', ...entries, faint('A cell shows the most serious result of its cases: 1/3 is one of three. An empty cell has no case. A later build can run a case that is not tried. A spared case never runs, because it would hit the input of the test.'));
+  const entries = [...groupBy(Object.keys(RESULTS), category => RESULTS[category].word)].map(([word, categories]) =>
+    element('span', '', mark(categories[0]), ` ${word.toLowerCase()}: ${grid.cases.filter(each => categories.includes(each.category)).length}`),
+  );
+  return element('p', 'legend', ...entries, faint('A cell shows the most serious result of its cases: 1/3 is one of three. It is green only if no case is left to try. An empty cell has no case. A later build can run a case that is not tried. A spared case never runs, because it would hit the input of the test.'));
 }
 
 const byFamily = cases => groupBy(cases, each => familyOf(each.last.fault));
@@ -77,8 +78,9 @@ function table(cases) {
 function cell(cases) {
   const sorted = bySeriousness(cases);
   const { category, anchor, last } = sorted[0];
-  const count = cases.filter(each => each.category === category).length;
+  const count = cases.filter(each => RESULTS[each.category].word === RESULTS[category].word).length;
   const made = link(anchor, '', mark(category, element('small', '', count < cases.length ? `${count}/${cases.length}` : count > 1 ? String(count) : '')));
+  made.classList.toggle('unfinished', category === 'PASSED' && cases.some(each => each.category === 'NOT_TRIED'));
   made.append(RESULTS[category].tone === 'BROKEN' ? element('small', 'toned BROKEN', last.fault) : '');
   made.title = made.ariaLabel = sorted.slice(0, MAX_CASES_IN_A_TITLE).map(each => `${each.name}: ${each.reason}`).join('\n');
   return made;

@@ -47,7 +47,13 @@ const isReportOfFind = () => /^.*\n {2}Fault {2}/.test(run.failure);
 const harmOf = report => report.split('\n')[0].replace(/^java\.lang\.AssertionError: /, '').replace(/ \| \S+:\d+ .*/, '');
 
 function factsOfFind(report) {
-  return [...report.matchAll(/^ {2}(Fault|Line|Then|Test|Cure) +(.*)/gm)].map(([, label, text]) => element('p', 'fact', element('b', '', `${label} `), text));
+  return [...report.matchAll(/^ {2}(Fault|Line|Then|Log|Test|Cure) +(.*)/gm)].map(([, label, text]) => element('p', 'fact', element('b', '', `${label} `), ...withLink(label, text)));
+}
+
+/** The page of the cures lies beside this page, wherever CI has put both. */
+function withLink(label, text) {
+  const [, advice, address] = text.match(/^(.*): \S*(mistakes\.html#[a-z-]+)$/) ?? [];
+  return label === 'Cure' && address ? [Object.assign(element('a', '', advice), { href: address })] : [text];
 }
 
 function verdictOfFind() {

@@ -27,8 +27,9 @@ class QueueStoriesTest {
                         "jobs",
                         true,
                         List.of(
-                                new MessageStory.Step("stored in jobs", "client shop", 1),
+                                new MessageStory.Step(MessageStory.Stage.STORED, "stored in jobs", "client shop", 1),
                                 new MessageStory.Step(
+                                        MessageStory.Stage.TAKEN,
                                         "taken for good from jobs",
                                         "client packer; the answer has not left the server",
                                         3))));

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.effect.MessageStory.Stage;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Acquired;
@@ -186,6 +187,24 @@ public final class RecordStories {
                 call.isOk() ? "" : call.isAnswered() ? ", with the error " + call.error() : ", without an answer";
         record.story()
                 .steps()
-                .add(new MessageStory.Step(action + answer, "client " + call.client() + more, micros(operation)));
+                .add(new MessageStory.Step(
+                        stage(operation), action + answer, "client " + call.client() + more, micros(operation)));
+    }
+
+    private static Stage stage(KafkaOperation operation) {
+        if (operation instanceof Produced write) {
+            return write.offset() == Produced.NOT_APPENDED ? Stage.OTHER : Stage.STORED;
+        }
+        if (!operation.call().isOk()) {
+            return Stage.OTHER;
+        }
+        if (operation instanceof Acknowledged end) {
+            return switch (end.type()) {
+                case ACCEPT -> Stage.CONFIRMED;
+                case REJECT, SKIP -> Stage.DROPPED;
+                case RELEASE, RENEW -> Stage.OTHER;
+            };
+        }
+        return operation instanceof Committed ? Stage.CONFIRMED : Stage.DELIVERED;
     }
 }

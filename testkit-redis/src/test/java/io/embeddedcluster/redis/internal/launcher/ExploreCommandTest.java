@@ -246,8 +246,9 @@ class ExploreCommandTest {
         assertThat(found.status()).isOne();
         assertThat(found.output())
                 .contains(
-                        "the count is :2. Found in run 3",
-                        "\n  Fault  just after INCR of key count (call 1), ",
+                        "the count is :2.",
+                        "Found  in run 3",
+                        "\n  Fault  Just after INCR of key count (call 1), ",
                         " --fault \"lose-answer at INCR of key count, call 1\"\n")
                 .contains("  passed: lose-request [1]");
         assertThat(program(List.of("merge", folder.toString()))).satisfies(merged -> {
@@ -325,7 +326,7 @@ class ExploreCommandTest {
 
         assertThat(result.status()).isOne();
         assertThat(result.output())
-                .contains("0 violations, 0 deadlines, 3 unknown", "Result: no case could be judged.")
+                .contains("0 with a bug, 3 not judged", "Result: no case could be judged.")
                 .doesNotContain("  Fault  ");
         assertThat(program(List.of("merge", folder.toString())).status()).isOne();
     }
@@ -335,7 +336,7 @@ class ExploreCommandTest {
         Result result = explore("SADD cart coat", "dies-of-reset", "--parallel", "1");
 
         assertThat(result.output())
-                .contains("1 passed, 0 violations, 0 deadlines, 2 unknown", "there is no --application")
+                .contains("1 passed, 0 with a bug, 2 not judged", "there is no --application")
                 .endsWith("The test has failed in 2 cases that could not be judged.\n");
         assertThat(result.status()).isZero();
         assertThat(program(List.of("merge", "--fail", "unknown", folder.toString()))
@@ -357,7 +358,7 @@ class ExploreCommandTest {
         assertThat(merged.status()).isZero();
 
         assertThat(merged.output())
-                .contains(": judged 3 of 3 cases in ", " s: 3 passed, ")
+                .contains("\n3 cases in ", " s: 3 passed, ")
                 .contains("close-after [1]", "lose-request [1]", "lose-answer [1]");
 
         Path job = folder.resolve("summary.md");
@@ -371,7 +372,7 @@ class ExploreCommandTest {
         inJob.environment().put("GITHUB_STEP_SUMMARY", job.toString());
         assertThat(inJob.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor())
                 .isZero();
-        assertThat(job).content(StandardCharsets.UTF_8).contains("1 exploration: no find", "<td>3 of 3</td>");
+        assertThat(job).content(StandardCharsets.UTF_8).contains("1 exploration: no bug", "<td>3 of 3</td>");
         assertThat(folder.resolve("explorations.html"))
                 .content(StandardCharsets.UTF_8)
                 .contains("<td>3 of 3</td>", ">grid 1/2<", ">grid 2/2<");

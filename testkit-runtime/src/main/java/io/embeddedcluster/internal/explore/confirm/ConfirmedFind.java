@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A find that its last run is to report.
  *
  * @param when the run that has raised the suspicion, and the real time until the confirmation
- * @param line as in {@link RunReport}
+ * @param line as in {@link RunReport}, like the warning
  * @param hint how the user accepts the find
  * @param isTooLong whether a worker reports the find, because its run needs too much real time
  */
@@ -22,6 +22,7 @@ record ConfirmedFind(
         Confirmation confirmation,
         String when,
         @Nullable CallLine line,
+        @Nullable String warning,
         String hint,
         boolean failsTest,
         boolean isInSetUp,
@@ -35,7 +36,9 @@ record ConfirmedFind(
             return Optional.empty();
         }
         AssertionError report = new Find(
-                        run, Optional.ofNullable(run.report().line()).or(() -> Optional.ofNullable(line)))
+                        run,
+                        Optional.ofNullable(run.report().line()).or(() -> Optional.ofNullable(line)),
+                        Optional.ofNullable(run.report().warning()).or(() -> Optional.ofNullable(warning)))
                 .report(confirmation.suspicion(), when);
         int failureCount = confirmation.failureCount();
         if (failureCount < confirmation.repeats().size()) {

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore.confirm;
 
 import io.embeddedcluster.internal.catalog.FaultType;
-import io.embeddedcluster.internal.explore.explain.Find;
+import io.embeddedcluster.internal.explore.explain.FindText;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.run.FaultRun;
@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
+import io.embeddedcluster.internal.explore.summary.Summary;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,6 +66,7 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
                 "run " + begun.number() + ", and confirmed after "
                         + search.time().elapsed().toSeconds() + " s",
                 first.line(),
+                first.warning(),
                 spec.accepted().hint(spec.test(), begun.planned(), first.kind()),
                 spec.failures().has(confirmation.suspicion()),
                 begun.planned().isInSetUp(),
@@ -85,10 +87,12 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
     private JudgedCase found(Outcome shown, boolean failsTest) {
         Judgment result = confirmation.suspicion();
         shown.report().ifPresent(report -> search.incidents().addFindOfWorker(begun.planned(), report));
+        String title = "Confirmed after " + search.time().elapsed().toSeconds() + " s: a bug of "
+                + Summary.withoutPackage(search.spec().test()) + ", under "
+                + begun.planned().name() + ".";
+        boolean isPrinted = failsTest && search.way().runner().printsFailures();
         search.progress()
-                .accept("Confirmed after " + search.time().elapsed().toSeconds() + " s: "
-                        + shown.text().lines().findFirst().orElse("") + " ("
-                        + begun.planned().name() + ")");
+                .accept(isPrinted ? title : title + "\n\n" + shown.text().strip() + "\n");
         if (failsTest) {
             search.time().noteFindThatFailsTheBuild();
         }
@@ -96,7 +100,7 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
                 .forEach(report -> search.bugs().add(report, result));
         return new JudgedCase(
                 result,
-                failsTest ? Find.brief(shown.text()) : shown.text().strip(),
+                failsTest ? FindText.brief(shown.text()) : shown.text().strip(),
                 List.of(),
                 first.signature(),
                 shown.page());

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.run.Coverage;
 import io.embeddedcluster.internal.explore.run.FailedRun;
 import io.embeddedcluster.internal.explore.run.FailureText;
+import io.embeddedcluster.internal.junit.platform.ReportFolder;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.TestStack;
@@ -25,11 +26,9 @@ import java.util.stream.Stream;
  * Writes the report of a failure that the judge has confirmed.
  *
  * @param line of the application
+ * @param warning of the application after the fault
  */
-public record Find(FailedRun run, Optional<CallLine> line) {
-
-    private static final int MOST_DIFFERENCES = 2;
-    private static final String TEST = "  Test   ";
+public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warning) {
 
     /**
      * Returns the failure of the test: the harm in one line, and one labelled line for each further fact.
@@ -39,67 +38,50 @@ public record Find(FailedRun run, Optional<CallLine> line) {
     public AssertionError report(Result result, String when) {
         FailedTest failed = run.conclusions();
         FindKind kind = run.report().kind();
+        Optional<ToldFailure> told = anomaly().map(ToldFailure::of);
         List<Difference> differences = failed.withoutUnaskedWork().differences();
-        ToldFailure told = anomaly()
-                .map(ToldFailure::of)
-                .orElseGet(() -> ToldFailure.withoutReason(FailureText.consequence(run.exception())));
-        String times = result == Judgment.DEADLINE
-                ? "The test failed " + failed.times().sinceFault().toSeconds() + " s after the fault, and "
-                        + failed.times().sinceRecovery().toSeconds() + " s after the servers had recovered. "
-                : "";
-        Optional<Difference> harm = differences.stream()
-                .filter(each -> told.reason().isEmpty() && each.harm().name().equals(kind.name()))
-                .findFirst();
-        ThenLine then = new ThenLine(
-                run,
-                differences.stream()
-                        .limit(MOST_DIFFERENCES)
-                        .filter(each -> !harm.equals(Optional.of(each)))
-                        .toList(),
-                told.reason(),
-                run.deaths().stream().map(Find::firstSentence).toList(),
-                FailureText.words(run.exception()));
-        String ofTest = run.exception() instanceof CheckFailedError || kind == FindKind.CRASHED
-                ? told.consequence()
-                : ToldFailure.withoutReason(FailureText.consequence(run.exception()))
-                        .consequence();
+        String harm = told.filter(
+                        story -> story.reason().isPresent() || differences.isEmpty() || kind == FindKind.CRASHED)
+                .filter(any -> kind != FindKind.REORDERED || failed.reordering().isEmpty())
+                .map(ToldFailure::consequence)
+                .orElseGet(() ->
+                        Headline.of(kind, differences, FailureText.words(run.exception()), failed.askedWorkLeft()));
+        Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm, told.flatMap(ToldFailure::reason)));
         List<String> facts = new ArrayList<>();
-        facts.add(kind + "  " + harm.map(Difference::words).orElse(told.consequence()) + ".");
-        facts.add("  Fault  " + failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")) + ".");
+        facts.add(kind + "  " + FindText.sentence(harm) + ".");
+        facts.add("  Fault  "
+                + FindText.sentence(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")))
+                + ".");
         line.ifPresent(known -> facts.add("  Line   " + known.sentence() + "."));
-        facts.add("  Then   " + then.text() + ".");
-        facts.add(TEST + place() + ofTest + ". " + times + "Found in " + when + ".");
-        Cure.of(kind, failed, run.log().steps()).ifPresent(cure -> facts.add("  Cure   " + cure));
+        mechanism.text().ifPresent(text -> facts.add("  Then   " + text));
+        warning.ifPresent(text -> facts.add("  Log    " + text));
+        facts.add("  Test   " + place() + failureOfTest(result));
+        mechanism.cure().ifPresent(cure -> facts.add("  Cure   " + cure.withLinkInto(ReportFolder.ofTests())));
         AssertionError report = new FindError(
                 run.log().withClientNames(String.join("\n", facts))
                         + "\n  Again  " + repetition().strip().replaceAll("\n+", "\n         ")
-                        + run.trial().page().map(page -> "\n  Page   " + page).orElse(""),
+                        + run.trial().page().map(page -> "\n  Page   " + page).orElse("")
+                        + "\n  Found  in " + when + ".",
                 run.exception());
         Causes.of(run.exception()).forEach(Find::cutBelowTest);
         report.setStackTrace(stack());
         return report;
     }
 
-    /** {@return one line with the harm and the failure of a report, and then the lines with which the pages explain it} */
-    public static String brief(String report) {
-        return Stream.concat(
-                        Stream.of(inOneLine(report)),
-                        report.lines().filter(each -> each.matches(" {2}(Fault|Line|Then|Cure) .*")))
-                .collect(Collectors.joining("\n"));
-    }
-
-    /** {@return a whole report, or the first line of a {@link #brief}, whose report the failure of the test has} */
-    public static String inSummary(String text) {
-        return text.contains("\n" + TEST) || !text.contains("\n  Fault  ")
-                ? text
-                : text.substring(0, text.indexOf('\n'));
-    }
-
-    private static String inOneLine(String report) {
-        return Stream.concat(
-                        report.lines().limit(1),
-                        report.lines().filter(each -> each.startsWith(TEST)).map(each -> each.substring(TEST.length())))
-                .collect(Collectors.joining(" | "));
+    /** The first line has the words of a check or of a crash already. */
+    private String failureOfTest(Result result) {
+        if (run.exception() instanceof CheckFailedError) {
+            return "failed in a check of the testkit.";
+        }
+        if (run.report().kind() == FindKind.CRASHED) {
+            return "failed, because a process of the application has ended.";
+        }
+        return ToldFailure.withoutReason(FailureText.consequence(run.exception()))
+                        .consequence() + "."
+                + (result == Judgment.DEADLINE
+                        ? " The servers had recovered "
+                                + run.conclusions().times().sinceRecovery().toSeconds() + " s earlier."
+                        : "");
     }
 
     private String repetition() {
@@ -168,9 +150,5 @@ public record Find(FailedRun run, Optional<CallLine> line) {
         return check.result().anomalies().stream()
                 .findFirst()
                 .flatMap(anomaly -> anomaly.story().lines().findFirst());
-    }
-
-    private static String firstSentence(String text) {
-        return FailureText.shortened(text.split("\\.\\s|\\.$|\\R", 2)[0]);
     }
 }

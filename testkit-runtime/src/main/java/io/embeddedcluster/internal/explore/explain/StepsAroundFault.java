@@ -57,60 +57,35 @@ record StepsAroundFault(String actor, List<Step> before, List<Step> after) {
 
     /** {@return a step in another system that came between a write and its commit, if the fault has come before the commit} */
     Optional<String> stepInOpenTransaction() {
+        return inOpenTransaction(step -> !step.isReceipt());
+    }
+
+    /** {@return the same for a send, if the transaction belongs to this system} */
+    Optional<String> sendInOpenTransaction(String system) {
+        return inOpenTransaction(step -> step.role() == RequestRole.SENDS)
+                .filter(any -> sinceOpenWrite().get(0).system().equals(system));
+    }
+
+    private Optional<String> inOpenTransaction(Predicate<Step> isWanted) {
         List<Step> open = sinceOpenWrite();
         return open.stream()
-                .filter(step -> !step.system().equals(open.get(0).system()) && !step.isReceipt())
+                .filter(step -> !step.system().equals(open.get(0).system()) && isWanted.test(step))
                 .findFirst()
                 .map(step -> "Before the fault, " + step.words() + " came while " + actor + " had not committed "
                         + open.get(0).words());
     }
 
-    /** {@return the commit of a transaction that was open at the fault, if it is the next step of the actor in this system} */
-    Optional<Step> lateCommit() {
-        return sinceOpenWrite().stream()
-                .findFirst()
-                .flatMap(write -> after.stream()
-                        .filter(step -> step.system().equals(write.system()))
-                        .findFirst())
-                .filter(step -> !step.awaitsCommit());
-    }
-
     /**
      * Returns the last write before the fault that can stand in the way of its own repetition, as a mark or a lock does.
      *
-     * @param hasHadEmptyAnswer tests whether a kind of write has had an empty answer after the fault, and never without faults
+     * @param isRefused tests whether a kind of write has had an empty answer or an error after the fault, and never without faults
      */
-    Optional<String> markBeforeWork(Predicate<String> hasHadEmptyAnswer) {
+    Optional<String> markBeforeWork(Predicate<String> isRefused) {
         return reversed(before).stream()
-                .filter(step -> step.isWrite() && hasHadEmptyAnswer.test(step.kind()))
+                .filter(step -> step.isWrite() && isRefused.test(step.kind()))
                 .findFirst()
                 .map(step -> "Before the fault, " + actor + " had already made " + step.words()
-                        + "; after it, a write of this kind had an empty answer");
-    }
-
-    /**
-     * Returns a confirmation that came after the fault, and before a server handled the request of the fault.
-     *
-     * @param request the kind of a write that the fault has kept from its server
-     */
-    Optional<String> confirmationBefore(String request) {
-        return after.stream()
-                .takeWhile(step -> !step.kind().equals(request))
-                .filter(step -> step.role() == RequestRole.CONFIRMS)
-                .findFirst()
-                .map(step -> "After the fault, " + step.words() + " came before a server had handled any further "
-                        + request + " from " + actor);
-    }
-
-    /** {@return that the actor still gets messages, but writes no more} The last message can need no write. */
-    Optional<String> endOfWrites() {
-        return reversed(before).stream()
-                .filter(Step::isWrite)
-                .findFirst()
-                .filter(any -> receiptCount(after) > 1 && after.stream().noneMatch(Step::isWrite))
-                .map(last ->
-                        actor + " still got messages after the fault, but no further write of it was handled, such as "
-                                + last.kind());
+                        + "; after it, a write of this kind changed nothing");
     }
 
     /** {@return the first step of each of the first kinds, and the first confirmation in any case} */

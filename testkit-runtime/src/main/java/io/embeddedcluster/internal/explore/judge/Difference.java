@@ -18,9 +18,16 @@ public record Difference(Harm harm, String words) implements Serializable {
         MOVED,
         DOUBLED,
         LOST,
+        /** Two messages have changed places. Only a find has this difference, because most applications bear another order. */
+        REORDERED,
         WRONG,
         /** Messages wait in a topic or queue. */
         STUCK
+    }
+
+    /** {@return a number of times in words} */
+    public static String times(long count) {
+        return count == 0 ? "never" : count == 1 ? "once" : count == 2 ? "twice" : count + " times";
     }
 
     @Override

@@ -18,18 +18,23 @@ record EmptyServer(Steps steps, long backNanos) {
 
     /** {@return the work that the application has never taken up again} */
     Optional<Difference> stop() {
-        return Stream.concat(refusals(), unreadMessages())
+        return Stream.concat(
+                        refusedMoments()
+                                .map(
+                                        moment -> "it refuses " + moment
+                                                + ", because the application still relies on a group, a script or an offset that is gone"),
+                        unreadMessages())
                 .findFirst()
                 .map(words -> new Difference(Difference.Harm.STUCK, "since the server lost its data, " + words));
     }
 
-    private Stream<String> refusals() {
+    /** {@return the requests that the server has refused, and has not served since} */
+    Stream<String> refusedMoments() {
         return Objects.requireNonNullElse(steps.refusedNanos(), Map.<String, Long>of()).entrySet().stream()
                 .filter(refusal -> refusal.getValue() - backNanos > 0)
                 .filter(refusal -> about(refusal.getKey(), Set.of(RequestRole.RECEIVES, RequestRole.WRITES))
                         .noneMatch(kind -> kind.cameAfter(refusal.getValue())))
-                .map(refusal -> "it refuses " + refusal.getKey()
-                        + ", because the application still relies on a group, a script or an offset that is gone");
+                .map(Map.Entry::getKey);
     }
 
     private Stream<String> unreadMessages() {

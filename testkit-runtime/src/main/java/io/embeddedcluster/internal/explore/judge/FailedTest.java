@@ -8,7 +8,6 @@ import io.embeddedcluster.internal.explore.record.FailureRecord.Failure;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.Traces;
-import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.moment.Hit;
 import java.util.Collections;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws the conclusions from the record of a failed run. */
 public final class FailedTest {
@@ -102,13 +102,45 @@ public final class FailedTest {
         if (decisive.isPresent()) {
             return evidence();
         }
-        Usual usual = run.usual();
-        LongUnaryOperator share =
-                thrown.line() < usual.lineAfterLoops() ? input.shareOfRounds() : LongUnaryOperator.identity();
-        return evidence()
-                .with(
-                        !MissingWork.of(usual, run.counts(), share).isEmpty(),
-                        new UsualState(usual.states()).differences(run.state(), input.placesWithLessInput(), share));
+        List<Difference> ofData = new UsualState(run.usual().states())
+                .differences(run.state(), input.placesWithLessInput(), askedShare());
+        Evidence asked = evidence().with(!askedWorkLeft().isEmpty(), ofData);
+        return FindKind.of(asked) == FindKind.WRONG
+                ? asked.with(
+                        false,
+                        Stream.concat(reordering().map(Reordering::difference).stream(), ofData.stream())
+                                .toList())
+                : asked;
+    }
+
+    private LongUnaryOperator askedShare() {
+        return thrown.line() < run.usual().lineAfterLoops() ? input.shareOfRounds() : LongUnaryOperator.identity();
+    }
+
+    /** {@return the kinds of work that the test has asked for, and that the run lacks} */
+    public List<String> askedWorkLeft() {
+        return MissingWork.of(run.usual(), run.counts(), askedShare());
+    }
+
+    /** {@return two messages that have changed places} If work is missing, a row with the earlier message shows only that the later message is lost. */
+    public Optional<Reordering> reordering() {
+        return Reordering.of(run.usual().states(), run.state(), traces().trails())
+                .filter(pair ->
+                        pair.cause() != Reordering.Cause.WORK || askedWorkLeft().isEmpty());
+    }
+
+    /** {@return a request that a server has refused since the first fault, because it lacks a group, a script or an offset} */
+    public Optional<String> lastingRefusal() {
+        return times.hits()
+                .findFirst()
+                .flatMap(hit -> new EmptyServer(record.steps(), hit.nanos())
+                        .refusedMoments()
+                        .findFirst());
+    }
+
+    /** {@return the record from which the conclusions come} */
+    public RunRecord run() {
+        return run;
     }
 
     /** {@return the times of the failure, the faults and the steps} */

@@ -57,7 +57,7 @@ public final class FailureTimes {
     }
 
     /** {@return the time from the first fault to the failure} */
-    public Duration sinceFault() {
+    Duration sinceFault() {
         return until(hits().mapToLong(Hit::nanos).findFirst().orElse(nanos));
     }
 
@@ -108,7 +108,7 @@ public final class FailureTimes {
     private Optional<String> zombieEffect(FaultRecord fault) {
         Hit hit = fault.requireHit();
         String held = hit.call().instance();
-        if (steps.startNanos().getOrDefault(held, hit.nanos()) - hit.nanos() > 0) {
+        if (hasStartedAgain(hit)) {
             return Optional.empty(); // a new life has no stale state
         }
         List<StepLog.Effect> fromTakeover = steps.effects().stream()
@@ -122,6 +122,11 @@ public final class FailureTimes {
                                 .anyMatch(effect -> effect.instance().equals(held)))
                 .map(other -> other.instance() + " had an effect while the fault lasted, and " + held
                         + " had an effect after it");
+    }
+
+    /** {@return whether the instance of a fault has begun a new life after it} */
+    public boolean hasStartedAgain(Hit hit) {
+        return steps.startNanos().getOrDefault(hit.call().instance(), hit.nanos()) - hit.nanos() > 0;
     }
 
     /** {@return a write whose answer a fault has withheld, and that has come more often than without faults} */
@@ -147,11 +152,12 @@ public final class FailureTimes {
                 .findFirst();
     }
 
-    /** {@return whether a kind of write has had an empty answer after a fault, and never without faults} */
-    public boolean hasNewEmptyAnswer(String write, Hit hit) {
-        String kind = StepLog.Form.EMPTY_ANSWER.kindOf(write);
-        return usual.countsOf(kind).getMax() == 0
-                && steps.kinds().stream().anyMatch(known -> known.name().equals(kind) && known.cameAfter(hit.nanos()));
+    /** {@return whether a kind of write has had an empty answer or an error after a fault, and never without faults} */
+    public boolean hasNewRefusal(String write, Hit hit) {
+        return steps.kinds().stream()
+                .anyMatch(kind -> kind.name().startsWith(write + " with an ")
+                        && usual.countsOf(kind.name()).getMax() == 0
+                        && kind.cameAfter(hit.nanos()));
     }
 
     /** {@return whether a server has served a write again whose answer was lost} */

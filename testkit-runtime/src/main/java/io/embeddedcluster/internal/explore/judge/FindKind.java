@@ -10,6 +10,7 @@ public enum FindKind {
     STUCK,
     LOST,
     DOUBLED,
+    REORDERED,
     WRONG;
 
     /** {@return the kind of a failed run} */
@@ -29,7 +30,20 @@ public enum FindKind {
         if (run.has(Harm.LOST) || run.hasWorkLeft()) {
             return LOST;
         }
-        return run.has(Harm.DOUBLED) ? DOUBLED : WRONG;
+        if (run.has(Harm.DOUBLED)) {
+            return DOUBLED;
+        }
+        return run.has(Harm.REORDERED) ? REORDERED : WRONG;
+    }
+
+    /** {@return whether the harm is work that has not been done} */
+    public boolean lacksWork() {
+        return this == LOST || this == STUCK;
+    }
+
+    /** {@return whether a user who accepts a word accepts this kind} Earlier releases have called a wrong order {@code wrong}. */
+    public boolean isAcceptedBy(String word) {
+        return word.equals(word()) || (this == REORDERED && word.equals(WRONG.word()));
     }
 
     /** {@return the name as users read and type it} */

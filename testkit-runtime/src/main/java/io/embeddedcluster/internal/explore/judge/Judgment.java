@@ -3,8 +3,8 @@ package io.embeddedcluster.internal.explore.judge;
 /** The result of one run, by the rules of the {@link Judge}. */
 public enum Judgment implements Result {
     PASSED(Category.PASSED, "passed"),
-    VIOLATION(Category.VIOLATION, "violation"),
-    DEADLINE(Category.DEADLINE, "still undone at the test's deadline"),
+    VIOLATION(Category.VIOLATION, "bug"),
+    DEADLINE(Category.DEADLINE, "bug"),
     FLAKY(Category.UNKNOWN, "the test also fails without a fault"),
     REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
     EXPECTED_LOSS(Category.UNKNOWN, "failed, which the lost data of the server can explain"),

@@ -7,11 +7,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Hides the words that differ between the runs without faults, such as ids and times. */
 final class Mask {
 
     private static final Pattern WORD = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+|[\\p{L}\\p{N}]+");
+
+    private static final String CELLS = ", ";
 
     private Mask() {}
 
@@ -29,5 +32,27 @@ final class Mask {
                 : text -> WORD.matcher(text)
                         .replaceAll(word ->
                                 words.stream().allMatch(known -> known.contains(word.group())) ? word.group() : "*");
+    }
+
+    /** {@return a masked text for a reader, with one star for each hidden id} */
+    static String readable(String masked) {
+        return masked.replaceAll("\\*(-\\*)+", "*");
+    }
+
+    /**
+     * Returns an unusual value for a reader. A mask hides each new word, also the word that is wrong. So this text keeps only the masked cells that the
+     * usual value has too.
+     */
+    static String besideUsual(String value, String masked, String usual) {
+        String[] cells = value.split(CELLS, -1);
+        String[] maskedCells = masked.split(CELLS, -1);
+        String[] usualCells = usual.split(CELLS, -1);
+        return cells.length != usualCells.length || cells.length != maskedCells.length
+                ? value
+                : IntStream.range(0, cells.length)
+                        .mapToObj(index -> maskedCells[index].equals(usualCells[index])
+                                ? readable(usualCells[index])
+                                : cells[index])
+                        .collect(Collectors.joining(CELLS));
     }
 }

@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.explore.judge;
 
 /** Why a case is no find, although the judge suspects a bug in its first run. */
 public enum SetAside implements Result {
-    SAME_VIOLATION(Category.VIOLATION, "violation like an earlier case"),
-    SAME_DEADLINE(Category.DEADLINE, "still undone like an earlier case"),
+    SAME_VIOLATION(Category.VIOLATION, "bug like an earlier case"),
+    SAME_DEADLINE(Category.DEADLINE, "bug like an earlier case"),
     ACCEPTED(Category.ACCEPTED, "failed, and accepted"),
     NOT_REPEATED(Category.UNKNOWN, "failed too rarely to blame the fault"),
     POSTPONED(Category.UNKNOWN, "failed, and the time was over before the confirmation"),

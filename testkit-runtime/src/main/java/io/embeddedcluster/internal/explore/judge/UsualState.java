@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.State.Kind;
 import io.embeddedcluster.internal.explore.record.State.Place;
 import io.embeddedcluster.internal.history.RecordText;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,7 +96,7 @@ public record UsualState(List<State> samples) {
         boolean hasItsShare = dueCount < usualCount
                 && (hasValues ? commonCount(copies(own, mask), copies.get(0)) : own.count()) >= dueCount;
         Stream<Difference> ofData =
-                hasValues ? ofValues(name, copies(own, mask), copies.get(0)) : ofCounts(name, own, usualCount);
+                hasValues ? ofValues(name, own, mask, copies.get(0)) : ofCounts(name, own, usualCount);
         return Stream.concat(ofData.filter(each -> !hasItsShare || each.harm() == Harm.DOUBLED), stuck);
     }
 
@@ -118,37 +119,47 @@ public record UsualState(List<State> samples) {
                         harm, name + " has " + number(own.count(), own.kind()) + ", and " + usual + " without faults"));
     }
 
-    private static Stream<Difference> ofValues(String name, Map<String, Long> own, Map<String, Long> usual) {
+    private static Stream<Difference> ofValues(
+            String name, Place place, UnaryOperator<String> mask, Map<String, Long> usual) {
+        Map<String, Long> own = copies(place, mask);
         Function<String, String> often =
-                value -> name + " has " + RecordText.quoted(value) + " " + times(own.getOrDefault(value, 0L)) + ", and "
-                        + times(usual.getOrDefault(value, 0L)) + " without faults";
+                value -> name + " has " + quoted(value) + " " + Difference.times(own.getOrDefault(value, 0L)) + ", and "
+                        + Difference.times(usual.getOrDefault(value, 0L)) + " without faults";
         Optional<String> doubled = usual.keySet().stream()
                 .filter(value -> own.getOrDefault(value, 0L) > usual.getOrDefault(value, 0L))
                 .findFirst();
-        Optional<String> lost = usual.keySet().stream()
+        List<String> lost = usual.keySet().stream()
                 .filter(value -> own.getOrDefault(value, 0L) < usual.getOrDefault(value, 0L))
-                .findFirst();
-        Optional<Difference> wrong = own.keySet().stream()
-                .filter(value -> !usual.containsKey(value))
+                .toList();
+        Optional<Difference> wrong = place.values().stream()
+                .filter(value -> !usual.containsKey(mask.apply(value)))
                 .findFirst()
                 .map(value -> new Difference(
                         Harm.WRONG,
-                        lost.map(right -> name + " has " + RecordText.quoted(value) + ", and "
-                                        + RecordText.quoted(right) + " without faults")
-                                .orElse(often.apply(value))));
+                        name + " has "
+                                + Words.nearest(value, lost.stream())
+                                        .map(right ->
+                                                RecordText.quoted(Mask.besideUsual(value, mask.apply(value), right))
+                                                        + ", and " + quoted(right))
+                                        .orElseGet(() -> RecordText.quoted(value) + " "
+                                                + Difference.times(Collections.frequency(place.values(), value))
+                                                + ", and never")
+                                + " without faults"));
         return Stream.concat(
                 doubled.map(value -> new Difference(Harm.DOUBLED, often.apply(value))).stream(),
                 wrong
-                        .or(() -> lost.map(value -> new Difference(
-                                Harm.LOST,
-                                own.containsKey(value)
-                                        ? often.apply(value)
-                                        : name + " lacks " + RecordText.quoted(value))))
+                        .or(() -> lost.stream()
+                                .findFirst()
+                                .map(value -> new Difference(
+                                        Harm.LOST,
+                                        own.containsKey(value)
+                                                ? often.apply(value)
+                                                : name + " lacks " + quoted(value))))
                         .stream());
     }
 
-    private static String times(long count) {
-        return count == 0 ? "never" : count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    private static String quoted(String masked) {
+        return RecordText.quoted(Mask.readable(masked));
     }
 
     private static String number(long count, Kind kind) {

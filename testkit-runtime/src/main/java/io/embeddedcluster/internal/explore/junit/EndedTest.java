@@ -250,7 +250,9 @@ final class EndedTest {
                         explored.stream().flatMap(result -> result.failuresOfWorkers().values().stream()))
                 .forEach(find -> {
                     find.addSuppressed(new Note("The exploration of " + spec.test() + " has found this failure."));
-                    finds.add(find);
+                    finds.add(ExploringJvm.get()
+                            .listedFinds
+                            .forJunit(find, exploration.test().getUniqueId()));
                 });
         return explored.orElseGet(
                 () -> Explored.notAtAll(spec, runs.get(runs.size() - 1).obstacle()));

@@ -154,8 +154,11 @@ final class ExploreTemplate {
         /** JUnit needs at least one invocation. So a test that has only run in workers runs once as an ordinary test. */
         private void report(JunitExploration exploration, Explored explored) {
             explored.failuresOfWorkers()
-                    .forEach((name, find) ->
-                            executeQuietly(new ReportingInvocation(name + IN_WORKER, Optional.of(find))));
+                    .forEach((name, find) -> executeQuietly(new ReportingInvocation(
+                            name + IN_WORKER,
+                            Optional.of(ExploringJvm.get()
+                                    .listedFinds
+                                    .forJunit(find, runs.template().getUniqueId())))));
             Failures failures = exploration.spec().failures();
             Optional<String> complaint = explored.summary().complaint(failures);
             if (explored.summary().hasFinds(failures)

@@ -22,6 +22,7 @@ final class ExploringJvm implements Bridge.Explorer {
     final LinesOfSeveralTests linesOfSeveralTests = new LinesOfSeveralTests();
     final SelfAttachment attachment = new SelfAttachment();
     final SwitchUse switchUse = new SwitchUse();
+    final ListedFinds listedFinds = new ListedFinds();
 
     /** By a key that the second JUnit has as a configuration parameter. */
     final Map<String, NestedRun> nestedRuns = new ConcurrentHashMap<>();

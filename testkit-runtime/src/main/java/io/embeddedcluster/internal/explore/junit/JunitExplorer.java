@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.BuildTool;
 import io.embeddedcluster.internal.jvm.BuildConsole;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,11 @@ public final class JunitExplorer {
                 && (BuildTool.MAVEN.isCaller() || BuildTool.GRADLE.isCaller())) {
             ExploringJvm.get().sharesSuites = true;
         }
+    }
+
+    /** Maven begins the classes with these unique ids. */
+    public static void mavenBegins(Collection<String> classIds) {
+        ExploringJvm.get().listedFinds.addClassesOfMaven(classIds);
     }
 
     /** JUnit's launcher has ended its tests. Writes the page of the build, and prints what has had no effect. */

@@ -53,9 +53,9 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
         } catch (Throwable thrown) {
             if (run.hasFaults()) {
                 ClusterAtFailure.keepException(context);
-                FailureFile.compareWith(context, run.withoutFaults());
+                FailureFile.compareWith(context, run.withoutFaults(), thrown);
             }
-            return Optional.of(forJunit(thrown));
+            return Optional.of(ExploringJvm.get().listedFinds.forJunit(forJunit(thrown), context.getUniqueId()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.junit;
 
+import io.embeddedcluster.internal.explore.record.ConsoleTap;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.junit.FailureFile;
 import io.embeddedcluster.internal.junit.TestAnnotations;
@@ -50,8 +51,8 @@ final class QuietConsole extends OutputStream {
         }
         QuietConsole out = new QuietConsole(System.out);
         QuietConsole err = new QuietConsole(System.err);
-        System.setOut(new PrintStream(out, true));
-        System.setErr(new PrintStream(err, true));
+        System.setOut(new ConsoleTap(out));
+        System.setErr(new ConsoleTap(err));
         boolean hasFailed = true;
         try {
             hasFailed = run.getAsBoolean();

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.explain.FindError;
 import io.embeddedcluster.internal.explore.junit.WorkerOrders.Execute;
+import io.embeddedcluster.internal.explore.record.ConsoleTap;
 import io.embeddedcluster.internal.explore.run.FailureText;
 import io.embeddedcluster.internal.explore.run.FaultRun;
 import io.embeddedcluster.internal.explore.run.Outcome;
@@ -74,6 +75,9 @@ final class WorkerMain {
     }
 
     public static void main(String[] arguments) {
+        // A logger can keep the streams for ever, so they are replaced before any class of the application loads.
+        System.setOut(new ConsoleTap(System.out));
+        System.setErr(new ConsoleTap(System.err));
         WorkerMain running = new WorkerMain();
         ExploringJvm.get().worker = Optional.of(running);
         try {

@@ -69,6 +69,11 @@ final class ProgramRuns implements Runner, AutoCloseable {
     }
 
     @Override
+    public boolean printsFailures() {
+        return true;
+    }
+
+    @Override
     public CompletableFuture<Outcome> begin(Run run, long seed) {
         if (isInterrupted()) {
             return interruption;

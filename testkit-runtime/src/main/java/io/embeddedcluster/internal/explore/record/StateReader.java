@@ -33,10 +33,7 @@ public final class StateReader {
         messages = unlessTooLong(world.timeline()::stories)
                 .filter(story -> story.isStored() && !story.contents().isEmpty())
                 .collect(Collectors.groupingBy(
-                        MessageStory::place,
-                        Collectors.mapping(
-                                story -> story.contents().stream().distinct().collect(Collectors.joining(", ")),
-                                Collectors.toList())));
+                        MessageStory::place, Collectors.mapping(StateReader::valueOf, Collectors.toList())));
         effects = unlessTooLong(world.members().get(0).engine().effects()::all)
                 .limit(MOST_VALUES)
                 .collect(Collectors.groupingBy(
@@ -52,7 +49,11 @@ public final class StateReader {
         return new State(reader.places, reader.hasStores);
     }
 
-    private static <T> Stream<T> unlessTooLong(Supplier<List<T>> history) {
+    static String valueOf(MessageStory message) {
+        return message.contents().stream().distinct().collect(Collectors.joining(", "));
+    }
+
+    static <T> Stream<T> unlessTooLong(Supplier<List<T>> history) {
         try {
             return history.get().stream();
         } catch (IncompleteHistoryException tooLong) {

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.record;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.world.Instance;
+import java.io.Serializable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,8 @@ public record Step(
         String application,
         String instance,
         long arrivalNanos,
-        long nanos) {
+        long nanos)
+        implements Serializable {
 
     static Step now(Occurrence occurrence, RequestRole role, Optional<Long> arrivalNanos) {
         long nanos = System.nanoTime();

@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The traces of one run in the history and on the servers.
@@ -17,8 +19,13 @@ import java.util.stream.Collectors;
  * @param findings the story of the first finding of each name and subject, the oldest first; then lost updates and scattered keys
  * @param facts what the servers know about undone work
  * @param givenUpCount the messages that the servers have given up after their short timers
+ * @param messages null if the record does not follow them
  */
-public record Traces(Map<String, String> findings, List<String> facts, long givenUpCount) implements Serializable {
+public record Traces(
+        Map<String, String> findings,
+        List<String> facts,
+        long givenUpCount,
+        @Nullable List<MessageTrail> messages) implements Serializable {
 
     /** {@return the traces of a world that is still open} */
     public static Traces of(JoinedWorld world, StepLog log) {
@@ -41,7 +48,8 @@ public record Traces(Map<String, String> findings, List<String> facts, long give
                         .toList(),
                 world.members().stream()
                         .mapToLong(member -> member.data().givenUpCount())
-                        .sum());
+                        .sum(),
+                MessageTrail.allOf(world));
     }
 
     /** A consumer can have handled the first lost message before the loss, so its story says if further messages are lost. */
@@ -57,6 +65,11 @@ public record Traces(Map<String, String> findings, List<String> facts, long give
     private static String firstStory(List<Finding> ofOneKind) {
         Finding first = ofOneKind.get(0);
         return first.story() + (isLoss(first.name()) && ofOneKind.size() > 1 ? " (one of several losses)" : "");
+    }
+
+    /** {@return the messages that the record follows} */
+    public List<MessageTrail> trails() {
+        return Objects.requireNonNullElse(messages, List.of());
     }
 
     /** {@return whether the history has lost an acknowledged write or message} */

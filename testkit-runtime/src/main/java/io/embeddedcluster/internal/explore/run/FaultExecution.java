@@ -16,6 +16,7 @@ import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
+import io.embeddedcluster.internal.explore.record.FirstWarning;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.explore.run.hold.HeldTest;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@link FaultRun} in its world: arms the faults, holds the test, and ends the run with its record. Threading: the thread of the test. */
@@ -51,6 +53,7 @@ final class FaultExecution implements Run.Execution {
     private final Progress progress;
     private final LaterMoments later;
     private final ArmedFaults faults;
+    private final FirstWarning warning;
     private final Rest rest;
     private final CoarseClock clock;
     private final HeldTest held;
@@ -78,6 +81,11 @@ final class FaultExecution implements Run.Execution {
                 .orElseGet(() -> run.planned().prepareFaults(moments));
         later = LaterMoments.begin(moments, run.planned().aims().get(0), prepared.get(0), baselines.usualMoments());
         faults = early.map(FaultRun.Early::faults).orElseGet(() -> ArmedFaults.arm(prepared));
+        warning = FirstWarning.begin(
+                name -> callers.code()
+                        .filter(code -> code.isOfMainSources(name) || code.isOfTestSources(name))
+                        .isPresent(),
+                () -> !faults.hits().isEmpty());
         rest = new Rest(moments, prepared, progress);
         clock = run.purpose().clock(this::idleTimeAfterFaults, rest::quiet);
         if (rest.faultCount() > 0) {
@@ -128,6 +136,7 @@ final class FaultExecution implements Run.Execution {
     @Override
     public void finish(Optional<Throwable> failure) throws Throwable {
         try (recorder;
+                warning;
                 progress;
                 clock) {
             Optional<Thrown> thrown = undoFaults(failure.map(this::thrownByTest));
@@ -295,6 +304,8 @@ final class FaultExecution implements Run.Execution {
                 FindKind.of(shown),
                 signature,
                 faults.lastLine(callers).orElse(null),
+                warning.text(record.hits().stream().anyMatch(Hit::killsApplication))
+                        .orElse(null),
                 notes,
                 time,
                 held.longestHold(),
@@ -308,8 +319,17 @@ final class FaultExecution implements Run.Execution {
     }
 
     private Throwable show(AssertionError find, boolean failsTest, RunReport report, String text) {
-        run.end(Outcome.withFaults(report, String.valueOf(find.getMessage())).asShown(failsTest));
+        run.end(Outcome.withFaults(report, withNotes(find)).asShown(failsTest));
         return failsTest ? find : new Dismissal("the settings make this find a warning: " + text);
+    }
+
+    private static String withNotes(AssertionError find) {
+        return Stream.concat(
+                        Stream.of(find.getMessage()),
+                        Stream.of(find.getSuppressed())
+                                .map(note -> "  Note   "
+                                        + String.valueOf(note.getMessage()).replace("\n", "\n         ")))
+                .collect(Collectors.joining("\n"));
     }
 
     private Dismissal withoutResult(String text) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind of the find, if the run shows a bug
  * @param signature equal for two failures that show one bug; empty if the test has passed
  * @param line of the application at the last fault; null if it is not known
+ * @param warning a line of the application's log after the first fault; null if the run has seen no such line
  * @param notes the dead threads and the differences, each as a part of a sentence
  * @param time of the test on the clock of its JVM, without the time that its waits have not counted, unless the fault is long
  * @param longestHold for which the thread of the test has stood still
@@ -32,6 +33,7 @@ public record RunReport(
         FindKind kind,
         String signature,
         @Nullable CallLine line,
+        @Nullable String warning,
         List<String> notes,
         Duration time,
         Duration longestHold,

@@ -27,4 +27,9 @@ public interface Runner {
     default List<String> remarks() {
         return List.of();
     }
+
+    /** {@return whether the runner itself prints the failure of a run} */
+    default boolean printsFailures() {
+        return false;
+    }
 }

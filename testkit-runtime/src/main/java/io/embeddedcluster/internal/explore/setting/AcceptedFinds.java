@@ -79,7 +79,7 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
 
         private boolean allows(FindKind kind) {
             Matcher parts = WITH_KIND.matcher(text);
-            return !parts.matches() || parts.group(2).equals(kind.word());
+            return !parts.matches() || kind.isAcceptedBy(parts.group(2));
         }
 
         /** {@return whether the line can accept a case that adds a second fault} An exploration chooses this fault only while it runs. */

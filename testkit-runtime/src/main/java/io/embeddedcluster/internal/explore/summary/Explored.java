@@ -116,7 +116,7 @@ public final class Explored {
                 summary.test(),
                 (summary.shard().equals(Shard.WHOLE) ? "" : "shard " + summary.shard() + " · ") + summary.runCount()
                         + " runs in " + summary.time().toSeconds() + " s",
-                summary.lastLine(),
+                summary.headline(),
                 summary.gaps(),
                 summary.rows().stream().map(Explored::inGrid).toList());
     }

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The page of an exploration: a grid of moments and faults, with the runs of the cases. Its scripts read the components by their names.
  *
- * @param result one line, as the summary ends
+ * @param result one line, with which the summary begins
  * @param remarks one sentence each
  */
 public record Grid(String test, String facts, String result, List<String> remarks, List<Case> cases) {

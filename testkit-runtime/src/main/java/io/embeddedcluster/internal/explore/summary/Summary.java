@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.summary;
 
-import io.embeddedcluster.internal.explore.explain.Find;
+import io.embeddedcluster.internal.explore.explain.FindText;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.SetAside;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,10 +47,14 @@ public record Summary(
     /** Stands between the failure of a case and the difference of its state. */
     public static final String DIFFERENCE = " | At rest, ";
 
+    /** Begins the line of each find. */
+    public static final String FIND = "Find: ";
+
     static final String NO_TIME = "the time of " + ExplorationSpec.MINUTES
             + " was over (expected: more minutes, or a further build that keeps the files for tools)";
 
     private static final int MOST_NOTES = 10;
+    private static final int MOST_MOMENTS = 5;
 
     /**
      * One case with its result.
@@ -106,9 +112,13 @@ public record Summary(
                 .filter(any -> !unknown.isEmpty());
     }
 
-    /** {@return sentences about the faults that had no chance, and then the remarks} */
+    /** {@return sentences about the moments and faults that had no chance, and then the remarks} */
     public List<String> gaps() {
-        return Stream.concat(untriedKinds.stream().map(kind -> "Not tried at all: " + kind + "."), remarks.stream())
+        return Stream.of(
+                        momentsWithoutFaults().stream(),
+                        untriedKinds.stream().map(kind -> "Not tried at all: " + kind + "."),
+                        remarks.stream())
+                .flatMap(some -> some)
                 .toList();
     }
 
@@ -177,32 +187,74 @@ public record Summary(
         return "Exploration of " + test + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
     }
 
-    private String firstLine() {
-        long acceptedCount = count(Result.Category.ACCEPTED);
-        return title() + "judged "
-                + count(Result::isJudged) + " of " + number(rows.size(), "case")
-                + " in " + time.toSeconds() + " s: "
-                + count(Result.Category.PASSED) + " passed, "
-                + number(count(Result.Category.VIOLATION), "violation") + ", "
-                + number(count(Result.Category.DEADLINE), "deadline") + ", "
-                + (acceptedCount == 0 ? "" : acceptedCount + " accepted, ")
-                + count(Result.Category.UNKNOWN) + " unknown, " + count(Result.Category.NOT_TRIED) + " not tried. "
-                + number(notes().size(), "note") + "."
-                + (untriedKinds.isEmpty() ? "" : " Not tried at all: " + String.join("; ", untriedKinds) + ".");
+    /** {@return what the exploration has found, as one short sentence that begins in lower case} */
+    public String verdict() {
+        if (!obstacle.isEmpty() || isWithoutResult()) {
+            return obstacle.isEmpty() ? "no case could be judged." : "not explored.";
+        }
+        String harms = finds().flatMap(find -> FindText.kindOf(find.failure()).stream())
+                .distinct()
+                .map(FindKind::word)
+                .collect(Collectors.joining(", "));
+        if (count(Result::isFind) == 0) {
+            return count(Result::showsBug) == 0 ? "no bug." : "only bugs that other tests have shown.";
+        }
+        return number(count(Result::isFind), "bug") + (harms.isEmpty() ? "" : " (" + harms + ")") + ".";
     }
 
-    /** {@return one line with the number of finds, or with the fact that there is no result} */
+    /** {@return the first case of each bug} */
+    public Stream<Row> finds() {
+        return rows.stream().filter(row -> row.result().isFind());
+    }
+
+    private String sums() {
+        long acceptedCount = count(Result.Category.ACCEPTED);
+        return number(rows.size(), "case") + " in " + time.toSeconds() + " s: "
+                + count(Result.Category.PASSED) + " passed, "
+                + count(Result::showsBug) + " with a bug, "
+                + (acceptedCount == 0 ? "" : acceptedCount + " accepted, ")
+                + count(Result.Category.UNKNOWN) + " not judged, " + count(Result.Category.NOT_TRIED) + " not tried.";
+    }
+
+    /** {@return the moments whose cases have all been left for a later build} */
+    private Optional<String> momentsWithoutFaults() {
+        Set<String> tried = rows.stream()
+                .filter(row -> row.result() != Unjudged.NOT_TRIED)
+                .flatMap(row -> row.aims().stream().map(ArmedFault.Aim::moment))
+                .collect(Collectors.toSet());
+        List<String> others = rows.stream()
+                .map(Row::moment)
+                .distinct()
+                .filter(moment -> !tried.contains(moment))
+                .toList();
+        return Optional.of("No fault has come at: "
+                        + others.stream().limit(MOST_MOMENTS).collect(Collectors.joining("; "))
+                        + (others.size() > MOST_MOMENTS
+                                ? "; and " + number(others.size() - MOST_MOMENTS, "further moment")
+                                : "")
+                        + ".")
+                .filter(any -> !others.isEmpty());
+    }
+
+    /** {@return the line with which a program ends} Scripts read it. */
     public String lastLine() {
         long findCount = count(Result::isFind);
         if (!obstacle.isEmpty() || isWithoutResult()) {
-            return "Result: " + (obstacle.isEmpty() ? "no case could be judged." : "not explored.");
+            return "Result: " + verdict();
         }
         String none = rows.stream().anyMatch(row -> row.result().showsBug()) ? "only finds of other tests" : "no find";
-        return "Result: " + (findCount == 0 ? none : number(findCount, "find")) + "."
-                + (openFailureCount() == 0
-                        ? ""
-                        : " The test has failed in " + number(openFailureCount(), "case")
-                                + " that could not be judged.");
+        return "Result: " + (findCount == 0 ? none : number(findCount, "find")) + "." + openFailures();
+    }
+
+    /** {@return the head of the exploration on a page} */
+    public String headline() {
+        return FindText.sentence(verdict()) + (isWithoutResult() ? "" : openFailures());
+    }
+
+    private String openFailures() {
+        return openFailureCount() == 0
+                ? ""
+                : " The test has failed in " + number(openFailureCount(), "case") + " that could not be judged.";
     }
 
     /** {@return in how many cases the test has failed after a fault, and the testkit can neither blame nor clear the application} */
@@ -239,25 +291,23 @@ public record Summary(
         if (!obstacle.isEmpty()) {
             return title() + "not explored, because " + obstacle + "\n";
         }
-        List<String> lines = new ArrayList<>(List.of(firstLine()));
+        List<String> lines = new ArrayList<>(List.of(title() + verdict(), sums()));
         byResult(rows).forEach((result, some) -> {
             if (result.category() == Result.Category.UNKNOWN) {
-                lines.add("  " + some.size() + " unknown: " + result.words());
+                lines.add("  " + some.size() + " not judged: " + result.words());
             } else if (result == Unjudged.SPARED) {
                 lines.add("  " + some.size() + " not tried on purpose, because they may hit the input of the test");
             }
         });
         if (isWithoutResult()) {
-            lines.add("This exploration proves nothing, because no case could be judged.");
+            lines.add("This exploration proves nothing.");
         }
         long earlierCount = rows.stream().filter(row -> row.triedAgo() > 0).count();
         if (earlierCount > 0) {
             lines.add("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.");
         }
-        lines.addAll(remarks);
-        rows.stream()
-                .filter(row -> row.result().isFind())
-                .forEach(row -> lines.add("Find: " + Find.inSummary(row.failure())));
+        lines.addAll(gaps());
+        finds().forEach(row -> lines.add(FIND + FindText.firstLine(row.failure())));
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         return String.join("\n", lines) + "\n" + table();
@@ -270,10 +320,15 @@ public record Summary(
                 .collect(Collectors.groupingBy(Row::moment, LinkedHashMap::new, Collectors.toList()))
                 .forEach((moment, ofMoment) -> {
                     lines.add(moment);
-                    byResult(ofMoment)
-                            .forEach((result, some) -> lines.add("  " + result.words() + ": " + faults(some)));
+                    byWords(ofMoment).forEach((words, some) -> lines.add("  " + words + ": " + faults(some)));
                 });
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    private static Map<String, List<Row>> byWords(List<Row> some) {
+        return byResult(some).values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(row -> row.result().words(), LinkedHashMap::new, Collectors.toList()));
     }
 
     private static Map<Result, List<Row>> byResult(List<Row> some) {

@@ -3,27 +3,33 @@ package io.embeddedcluster.internal.explore.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CurePageTest {
 
-    private static final String PAGE = "docs/mistakes.md";
-
     @Test
-    void eachCureLinksToItsOwnSection() throws IOException {
-        List<String> sections = Files.readAllLines(Path.of("..", PAGE)).stream()
-                .filter(line -> line.startsWith("## "))
-                .map(heading -> heading.toLowerCase(Locale.ROOT)
-                        .replace("## ", PAGE + "#")
-                        .replace(' ', '-'))
+    void eachCureLinksToItsOwnSectionOfAPageInTheUsersProject(@TempDir Path reports) throws IOException {
+        List<URI> links = Stream.of(Cure.values())
+                .map(cure -> URI.create(cure.withLinkInto(reports).replaceFirst(".*: ", "")))
                 .toList();
 
-        assertThat(Stream.of(Cure.values()).map(cure -> cure.toString().replaceFirst(".*: ", "")))
-                .containsExactlyInAnyOrderElementsOf(sections);
+        Path page = reports.resolve("mistakes.html");
+        assertThat(links).allMatch(link -> link.toString().startsWith(page.toUri() + "#"));
+        assertThat(Pattern.compile("<h2 id=\"(.*?)\"")
+                        .matcher(Files.readString(page))
+                        .results()
+                        .map(id -> id.group(1)))
+                .containsExactlyInAnyOrderElementsOf(
+                        links.stream().map(URI::getFragment).toList());
+        assertThat(Files.readString(page))
+                .as("links to files that the user lacks")
+                .doesNotContainPattern("href=\"[^#h]");
     }
 }

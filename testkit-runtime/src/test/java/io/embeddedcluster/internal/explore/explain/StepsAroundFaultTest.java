@@ -51,36 +51,10 @@ class StepsAroundFaultTest {
     }
 
     @Test
-    void onlyATransactionThatOutlivesTheFaultHasALateCommit() {
-        assertThat(around(0, "INSERT", "FETCH", "COMMIT").lateCommit())
-                .map(Step::kind)
-                .hasValue("COMMIT");
-        assertThat(around(0, "INSERT", "INSERT", "COMMIT").lateCommit()).isEmpty();
-        assertThat(around(1, "INSERT", "COMMIT", "COMMIT").lateCommit()).isEmpty();
-    }
-
-    @Test
     void markIsNamedOnlyIfItCameBeforeTheFault() {
         assertThat(around(1, "SET", "SEND").markBeforeWork("SET"::equals))
                 .hasValue(
-                        "Before the fault, shop had already made SET; after it, a write of this kind had an empty answer");
+                        "Before the fault, shop had already made SET; after it, a write of this kind changed nothing");
         assertThat(around(0, "SEND", "SET").markBeforeWork("SET"::equals)).isEmpty();
-    }
-
-    @Test
-    void confirmationIsNamedOnlyIfItComesBeforeTheRepeatedWrite() {
-        assertThat(around(0, "FETCH", "ACK", "SET").confirmationBefore("SET"))
-                .hasValue("After the fault, ACK came before a server had handled any further SET from shop");
-        assertThat(around(0, "ACK", "SET", "ACK").confirmationBefore("SET")).isEmpty();
-    }
-
-    @Test
-    void actorThatOnlyReceivesIsNamed() {
-        assertThat(around(1, "FETCH", "SET", "FETCH", "FETCH").endOfWrites())
-                .hasValue(
-                        "shop still got messages after the fault, but no further write of it was handled, such as SET");
-        assertThat(around(1, "FETCH", "SET", "FETCH", "FETCH", "SEND").endOfWrites())
-                .isEmpty();
-        assertThat(around(1, "FETCH", "SET", "FETCH").endOfWrites()).isEmpty();
     }
 }

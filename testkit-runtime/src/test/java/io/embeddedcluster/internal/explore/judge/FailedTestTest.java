@@ -135,7 +135,8 @@ class FailedTestTest {
 
     @Test
     void onlyNewFindingsCount() {
-        run.traces = new Traces(Map.of("usual-finding", "as always", "lost-write", "the hat is lost"), List.of(), 0);
+        run.traces =
+                new Traces(Map.of("usual-finding", "as always", "lost-write", "the hat is lost"), List.of(), 0, null);
 
         assertThat(evidence().findings()).containsExactly("lost-write");
     }
@@ -162,7 +163,7 @@ class FailedTestTest {
 
     @Test
     void messageThatTheServersGiveUpCountsOnlyDuringALongFault() {
-        run.traces = new Traces(Map.of(), List.of(), 1);
+        run.traces = new Traces(Map.of(), List.of(), 1, null);
         assertThat(run.conclusions().hasMetShortTimers()).isFalse();
 
         run.hit = hit(run.hit.call(), Hit.Reply.USUAL, Trait.LASTS_LONG);

@@ -59,7 +59,7 @@ final class GivenRun {
             .toList();
     List<Set<String>> sendersOfLosses = List.of();
     boolean haveAllSendsArrived = true;
-    Traces traces = new Traces(Map.of(), List.of(), 0);
+    Traces traces = new Traces(Map.of(), List.of(), 0, null);
     boolean keepsApplication = true;
     boolean hasOnlyListenersOfTest;
     int lineAfterLoops;

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.record.State.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -91,5 +92,25 @@ class UsualStateTest {
     void unreadableStoreHasLostNothing() {
         assertThat(compare(table("coat"), table("coat"), new State(Map.of(), false)))
                 .isEmpty();
+    }
+
+    @Test
+    void wrongCellIsShownBesideTheNearestUsualRow() {
+        Function<List<String>, State> table = rows -> new State(Map.of("table t", Place.stored(rows)), true);
+
+        assertThat(compare(
+                        table.apply(List.of("free, 0, a1-b1", "plan, 10, a2-b2")),
+                        table.apply(List.of("free, 0, a3-b3", "plan, 10, a4-b4")),
+                        table.apply(List.of("plan, 99, a5-b5"))))
+                .isEqualTo("table t has \"plan, 99, *\", and \"plan, 10, *\" without faults (wrong)");
+    }
+
+    @Test
+    void bytesOfALongAreShownAsItsNumber() {
+        Function<String, State> count =
+                last -> new State(Map.of("topic t", Place.stored(List.of("home, " + "\0".repeat(7) + last))), true);
+
+        assertThat(compare(count.apply("\2"), count.apply("\2"), count.apply("\3")))
+                .isEqualTo("topic t has \"home, 3\", and \"home, 2\" without faults (wrong)");
     }
 }

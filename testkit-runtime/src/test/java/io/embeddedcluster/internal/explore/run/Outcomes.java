@@ -53,7 +53,7 @@ public final class Outcomes {
                 false,
                 none,
                 null,
-                new Traces(Map.of(), List.of(), 0),
+                new Traces(Map.of(), List.of(), 0, null),
                 List.of(),
                 Hold.NONE,
                 "",

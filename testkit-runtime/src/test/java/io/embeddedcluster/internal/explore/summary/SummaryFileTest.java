@@ -184,7 +184,7 @@ class SummaryFileTest {
                 .satisfies(
                         whole -> assertThat(whole.text())
                                 .startsWith(
-                                        "Exploration of shop.ShopTest#counts: judged 2 of 2 cases in 9 s: 1 passed, 1 violation, 0 deadlines, 0 unknown, 0 not tried. 0 notes.\nFind: expected: <3> but was: <5>\n"));
+                                        "Exploration of shop.ShopTest#counts: 1 bug.\n2 cases in 9 s: 1 passed, 1 with a bug, 0 not judged, 0 not tried.\nFind: expected: <3> but was: <5>\n"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Merger.merge(List.of(first, second, second)))
                 .withMessageContaining("[1/2, 2/2, 2/2]");

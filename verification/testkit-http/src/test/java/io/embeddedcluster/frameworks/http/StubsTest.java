@@ -99,7 +99,7 @@ class StubsTest {
         assertThat(explore(NewKeysTestCase.class, "lose-answer at the middle POST /reactor/#", Map.of()))
                 .singleElement()
                 .asString()
-                .contains("DOUBLED  endpoint POST /reactor/# has \"/reactor/order-1 12 EUR\" twice")
+                .contains("DOUBLED  Endpoint POST /reactor/# has \"/reactor/order-1 12 EUR\" twice")
                 .contains("world.faults().at(\"POST /reactor/#\").onCall(1).inject(\"lose-answer\");")
                 .contains("world.httpLink(\"stub-1\", ");
     }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.summary.overview;
 
 import static io.embeddedcluster.internal.explore.summary.Summary.number;
 
+import io.embeddedcluster.internal.explore.explain.FindText;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.summary.Summary;
@@ -15,13 +16,16 @@ import java.util.function.Predicate;
 /** The block with which a build ends: what its explorations have judged, and which tests they have left out. */
 record ClosingLines(List<Summary> summaries) {
 
-    /** {@return one line with the sums, one line for all tests with the same reason, and a hint if the time was too short} */
+    /** {@return one line with the sums, one line for each bug, one line for all tests with the same reason, and a hint if the time was too short} */
     List<String> lines() {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         summaries.forEach(summary -> summary.whyUnexplored()
                 .ifPresent(reason -> byReason.computeIfAbsent(reason, first -> new ArrayList<>())
                         .add(OverviewMarkup.name(summary))));
         List<String> lines = new ArrayList<>(List.of(sums()));
+        summaries.forEach(summary -> summary.finds()
+                .forEach(find ->
+                        lines.add("Bug of " + OverviewMarkup.name(summary) + ": " + FindText.harm(find.failure()))));
         byReason.forEach(
                 (reason, tests) -> lines.add("Not explored: " + String.join(", ", tests) + ", because " + reason));
         if (count(Unjudged.NOT_TRIED::equals) > 0 && count(Result::isFind) == 0) {

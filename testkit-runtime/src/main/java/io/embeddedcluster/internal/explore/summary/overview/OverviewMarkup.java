@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.summary.overview;
 
 import static io.embeddedcluster.internal.explore.summary.Summary.number;
 
+import io.embeddedcluster.internal.explore.explain.FindText;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Result.Category;
 import io.embeddedcluster.internal.explore.plan.Shard;
@@ -26,7 +27,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
     private static final int MOST_CHARS = 600;
 
     /** The labelled lines of a find that explain it. */
-    private static final Pattern CAUSE = Pattern.compile("(?m)^ {2}(Fault|Line|Then|Cure) +(.*)");
+    private static final Pattern CAUSE = Pattern.compile("(?m)^ {2}(Fault|Line|Then|Log|Cure) +(.*)");
 
     record Link(String text, String address) {}
 
@@ -48,13 +49,11 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                         .thenComparing(OverviewMarkup::name))
                 .toList();
         List<String> finds = all.stream()
-                .flatMap(summary -> summary.rows().stream()
-                        .filter(row -> row.result().isFind())
-                        .map(find -> find(summary, find)))
+                .flatMap(summary -> summary.finds().map(find -> find(summary, find)))
                 .toList();
         long unjudgedCount = all.stream().filter(Summary::isWithoutResult).count();
         String headline = number(all.size(), "exploration") + ": "
-                + (finds.isEmpty() ? "no find" : number(finds.size(), "find"))
+                + (finds.isEmpty() ? "no bug" : number(finds.size(), "bug"))
                 + (unjudgedCount == 0
                         ? ""
                         : ", and " + number(unjudgedCount, "exploration") + " without a judged case");
@@ -71,13 +70,13 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                                 "Faults judged",
                                 "Passed",
                                 "Failed",
-                                "Unknown",
+                                "Not judged",
                                 "Not tried",
                                 "Time"))
                 + "\n" + limited(all.stream().map(this::line).toList()) + "</table>\n"
                 + Stream.concat(
                                 Stream.of(
-                                        "A case is judged if it has passed or failed for certain. A moment or a fault is judged if one of its cases is. Several failed cases can show one find."),
+                                        "A case is judged if it has passed or failed for certain. A moment or a fault is judged if one of its cases is. Several failed cases can show one bug."),
                                 Stream.concat(
                                         Stream.of("This summary has only the first " + mostItems
                                                         + " finds and explorations.")
@@ -95,7 +94,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
         String name = links.ofFind(summary, find)
                 .map(address -> html(new Link(find.name(), address)))
                 .orElse(escaped(find.name()));
-        String harm = find.failure().lines().findFirst().orElse("").replaceFirst(" \\| \\S+:\\d+ .*", "");
+        String harm = FindText.harm(find.failure());
         String cause = CAUSE.matcher(find.failure())
                 .results()
                 .map(fact -> "<br><b>" + fact.group(1) + "</b> " + escaped(fact.group(2)))
@@ -114,7 +113,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 ? ""
                 : "<details><summary>" + number(summary.gaps().size(), "remark") + "</summary>"
                         + escaped(String.join("\n", summary.gaps())) + "</details>";
-        String result = escaped(summary.lastLine().replaceFirst("^Result: ", ""));
+        String result = escaped(summary.headline());
         return cells(
                 "td",
                 Stream.of(

@@ -37,6 +37,7 @@ class AgendaTest {
                 FindKind.WRONG,
                 "",
                 null,
+                null,
                 List.of(note),
                 Duration.ZERO,
                 Duration.ZERO,

@@ -66,8 +66,7 @@ class EarlierResultsTest {
 
         assertThat(all).containsExactlyInAnyOrderElementsOf(PLAN);
         assertThat(SummaryFile.read(files().summary(Shard.WHOLE)).text())
-                .contains(
-                        " 30 not tried. 0 notes.\nEarlier builds have tried 30 of the cases that this build has not tried.\n");
+                .contains(" 30 not tried.\nEarlier builds have tried 30 of the cases that this build has not tried.\n");
         assertThat(build(5, Set.of())).containsExactlyInAnyOrderElementsOf(first);
     }
 

@@ -16,7 +16,14 @@ import org.junit.jupiter.api.Test;
 class ClosingLinesTest {
     private static Summary summary(String test, String obstacle, Result... results) {
         List<Summary.Row> rows = Stream.of(results)
-                .map(result -> new Summary.Row("a case", List.of(), result, "", List.of(), "", 0))
+                .map(result -> new Summary.Row(
+                        "a case",
+                        List.of(),
+                        result,
+                        "LOST  Key cart lacks a coat. | CartTest.java:7 too few",
+                        List.of(),
+                        "",
+                        0))
                 .toList();
         return new Summary(test, Shard.WHOLE, 1, Duration.ofSeconds(2), rows, obstacle, List.of(), List.of(), true);
     }
@@ -32,6 +39,7 @@ class ClosingLinesTest {
 
         assertThat(String.join("\n", new ClosingLines(all).lines())).startsWith("""
 Explored 2 of 5 tests in 10 s: 1 bug, in 2 of 3 judged cases. 1 case was not judged, and 1 not tried.
+Bug of CartTest#adds: LOST  Key cart lacks a coat.
 Not explored: ReportTest#sums, ReportTest#lists, because it fails.
 Not explored: MailTest#mails, because no case could be judged: failed, and no rule shows a bug (1).""");
     }

@@ -67,10 +67,10 @@ class OverviewTest {
         List<String> lines =
                 endJvm(1, exploration("cart/target/b #1", "shop.CartTest#counts", "1/1", PASSED, FOUND, UNTRIED));
 
-        assertThat(lines).hasSize(2).last().asString().startsWith("Page of all explorations: file:");
+        assertThat(lines).hasSize(3).last().asString().startsWith("Page of all explorations: file:");
         assertThat(List.of(page(), Files.readString(job())))
                 .allSatisfy(text -> assertThat(text)
-                        .containsOnlyOnce("2 explorations: 1 find")
+                        .containsOnlyOnce("2 explorations: 1 bug")
                         .containsOnlyOnce("MailTest#mails")
                         .contains(
                                 "&lt;img src=x&gt; &amp; `a` is lost",
@@ -105,8 +105,8 @@ class OverviewTest {
 
         endJvm(2, exploration("new", "shop.NewTest#passes", "1/1", PASSED));
 
-        assertThat(page()).contains("1 exploration: no find").doesNotContain("OldTest");
-        assertThat(Files.readString(job())).contains("1 exploration: 1 find", "1 exploration: no find");
+        assertThat(page()).contains("1 exploration: no bug").doesNotContain("OldTest");
+        assertThat(Files.readString(job())).contains("1 exploration: 1 bug", "1 exploration: no bug");
     }
 
     @Test
@@ -116,7 +116,7 @@ class OverviewTest {
         endJvm(1, damaged, exploration("idle", "shop.IdleTest#waits", "1/1", UNTRIED));
 
         assertThat(page())
-                .contains("no find, and 1 exploration without a judged case", "its file cannot be read", "damaged");
+                .contains("no bug, and 1 exploration without a judged case", "its file cannot be read", "damaged");
     }
 
     @Test
@@ -141,7 +141,7 @@ class OverviewTest {
         new Overview(Merger.merge(List.copyOf(parts.values())), parts, List.of()).publish(folder, 1, Optional.empty());
 
         assertThat(Files.readString(folder.resolve(Overview.PAGE)))
-                .contains("1 exploration: 1 find", "./two/a.exploration.html#case-1", ">grid 1/2<", ">grid 2/2<");
+                .contains("1 exploration: 1 bug", "./two/a.exploration.html#case-1", ">grid 1/2<", ">grid 2/2<");
     }
 
     @Test
