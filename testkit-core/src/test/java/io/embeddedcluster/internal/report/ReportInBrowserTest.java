@@ -227,7 +227,8 @@ class ReportInBrowserTest {
 
     @Test
     void eachDocumentedFaultHasAFamily() throws IOException {
-        String tables = Files.readString(Path.of("..", "docs", "faults.md")).split("## Faults by name", -1)[1];
+        String tables =
+                Files.readString(Path.of("..", "docs", "faults-reference.md")).split("## Faults by name", -1)[1];
         List<String> faults = Pattern.compile("(?:\\||`,) `([a-z-]+)`(?=,| \\|)")
                 .matcher(tables)
                 .results()
