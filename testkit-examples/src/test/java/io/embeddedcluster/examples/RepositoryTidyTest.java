@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -22,6 +23,9 @@ class RepositoryTidyTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
 
+    private static final Path README = REPOSITORY.resolve("README.md");
+    private static final Path GUIDE = REPOSITORY.resolve("docs/README.md");
+
     private static final Pattern JAVA_BLOCK = Pattern.compile(
             "(?:<!-- region: (\\S+)#(\\S+) -->\\n)?```java\\n.*?```\\n(?:\\n<details><summary>Imports.*?</details>\\n)?",
             Pattern.DOTALL);
@@ -35,6 +39,9 @@ class RepositoryTidyTest {
     /** The numbers of tests that have run, that have passed, and that have not run. */
     private static final Pattern ALL_APACHE_TESTS =
             Pattern.compile("\\*\\*All\\*\\* \\| (\\d+) \\| (\\d+) \\| \\d+ \\| (\\d+)");
+
+    /** A list item that begins with a link to a page. The navigation of the site has these pages. */
+    private static final Pattern LISTED_PAGE = Pattern.compile("^ *- \\[[^]]*]\\(([^)#]*\\.md)\\)", Pattern.MULTILINE);
 
     private static List<MatchResult> matches(Pattern pattern, String text) {
         return pattern.matcher(text).results().toList();
@@ -68,8 +75,36 @@ class RepositoryTidyTest {
         String page = Files.readString(REPOSITORY.resolve("verification/apache-tests.md"));
         MatchResult all = matches(ALL_APACHE_TESTS, page).get(0);
 
-        assertThat(Files.readString(REPOSITORY.resolve("README.md")).replace(",", ""))
+        assertThat(Files.readString(README).replace(",", ""))
                 .contains(all.group(2) + " of the " + all.group(1), all.group(3) + " further tests");
+    }
+
+    @Test
+    void eachPageIsListedOnceForTheNavigation() throws IOException {
+        List<Path> listed = new ArrayList<>(List.of(README, GUIDE));
+        for (Path index : documents()) {
+            if (index.startsWith(GUIDE.getParent()) && index.endsWith("README.md")) {
+                matches(LISTED_PAGE, prose(index))
+                        .forEach(item ->
+                                listed.add(index.resolveSibling(item.group(1)).normalize()));
+            }
+        }
+
+        assertThat(listed)
+                .as("the list items of the guide, and of the index of the recipes")
+                .containsExactlyInAnyOrderElementsOf(documents());
+    }
+
+    /** The guide may list the architecture as a whole, among the pages about the project. */
+    @Test
+    void noPageForUsersLinksIntoTheArchitecture() throws IOException {
+        for (Path document : documents()) {
+            if (document.equals(README) || document.startsWith(GUIDE.getParent())) {
+                assertThat(prose(document))
+                        .as("%s (expected: the fact on a page of the manual)", document)
+                        .doesNotContain(document.equals(GUIDE) ? "ARCHITECTURE.md#" : "ARCHITECTURE.md");
+            }
+        }
     }
 
     @Test
@@ -100,7 +135,8 @@ class RepositoryTidyTest {
     private static List<Path> documents() throws IOException {
         try (Stream<Path> files =
                 Files.find(REPOSITORY, 3, (file, attributes) -> file.toString().endsWith(".md"))) {
-            return files.toList();
+            return files.filter(file -> !file.startsWith(REPOSITORY.resolve("target"))) // has the copies for the site
+                    .toList();
         }
     }
 }
