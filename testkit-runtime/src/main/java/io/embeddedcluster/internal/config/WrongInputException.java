@@ -4,7 +4,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A script, a file or a value of the user has an error that a real server would have too. It is no limit of the testkit, so no setting gets around it. */
+/**
+ * A script, a file or a value of the user has an error that a real server would have too. It is no limit of the testkit, so no setting gets around it.
+ * The drop-in gives no advice for it, and skips no test. It takes each other {@link IllegalArgumentException} for a limit of the testkit.
+ */
 public final class WrongInputException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;

@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * @param member the id with which the sender belongs to a group, or an empty string
  * @param isInVain whether the response is known already, and has nothing that the client has asked for, such as a fetch without records
  * @param isUnprepared whether the server has done nothing, because it lacks what a client must prepare, such as a script, a group or a valid offset
- * @param stepCount one, but a commit counts once for each write that it stores, because the same work can fill any number of transactions
+ * @param stepCount one, but a commit counts once for each write that it stores, because the same work can fill any number of transactions.
+ *     A transaction that only calls functions counts once, because the link does not see their writes
  */
 public record EdgeRequest(
         String api,

@@ -14,6 +14,7 @@ import java.util.function.ToLongBiFunction;
 /**
  * Waits in real time until a condition is true. The waiting thread itself evaluates the condition: at once, a millisecond after each event of
  * {@link Wakeups}, and after a pause without events. No pause lasts beyond the deadline.
+ * With skipped time, each wake-up costs processor time, and idle time costs nothing. So the events lead, and not the pauses.
  *
  * <p>Threading: any thread but an event loop.
  */

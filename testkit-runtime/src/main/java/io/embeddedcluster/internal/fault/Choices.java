@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Chooses the cluster, the kind, a node and an amount for each fault of a schedule. Each cluster has its own random numbers, so a seed gives a
- * single cluster the same faults in every release.
+ * single cluster the same faults in every release. A fault draws its numbers even if a rerun leaves it out, so the other faults keep their targets.
  *
  * <p>Threading: one thread at a time.
  */

@@ -12,6 +12,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
  * Finds the signs that a test template relies on the clusters of its class. Its runs must then share these clusters and their data.
+ * Only the test class decides this. A failure never does, because a repeat on shared data could dismiss a real bug.
  *
  * @param declarations of the clusters of the test
  */

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 
 /**
  * Lets one thread stand still just before a write, while the rest of the application goes on. The thread waits at its {@link CallingThreads.Place}.
- *
+ * The thread must not meet its own timeout, so this place is its effect, its call of the client, or the read of its own socket.
+ * A plain test that injects this fault loads the agent for it.
  */
 final class StalledThread {
 

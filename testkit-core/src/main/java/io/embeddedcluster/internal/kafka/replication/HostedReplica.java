@@ -103,7 +103,10 @@ final class HostedReplica {
         }
     }
 
-    /** Wakes all idle followers. Code that changes the offsets of the log or the role of the replica must call this. */
+    /**
+     * Wakes all idle followers. A fetch reads only changed partitions, so code that changes the offsets of the log or the role of the replica must
+     * call this.
+     */
     void wakeFollowers() {
         while (!idleFollowers.isEmpty()) {
             wakeFollower(idleFollowers.firstKey());

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Knows the earlier attempts of a build that retries failed tests. A test leaves a note under its unique id, and its retry reads the note. Only
  * {@link RetryListener} ends an attempt, so a test that another launcher executes twice reads no note.
+ * The notes stay in memory for Surefire, and in a file for Gradle.
  *
  * <p>Threading: any thread.
  */

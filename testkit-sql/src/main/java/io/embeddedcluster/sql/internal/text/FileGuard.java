@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /**
  * Keeps a PostgreSQL that runs on this machine away from the files and programs of the machine. PostgreSQL has no setting that limits a superuser,
  * so the guard replaces such SQL with SQL that fails. The server itself then reports the reason, and gives up the transaction.
+ * The link, the scripts and {@code psql} all use the guard.
  *
  * <p>The guard reads only the text, so it prevents accidents, and no attacks.
  */
