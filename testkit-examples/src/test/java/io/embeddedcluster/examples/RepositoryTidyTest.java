@@ -43,6 +43,8 @@ class RepositoryTidyTest {
     /** A list item that begins with a link to a page. The navigation of the site has these pages. */
     private static final Pattern LISTED_PAGE = Pattern.compile("^ *- \\[[^]]*]\\(([^)#]*\\.md)\\)", Pattern.MULTILINE);
 
+    private static final Pattern FIRST_TRY = Pattern.compile("found \\d+ of \\d+ new bugs");
+
     private static List<MatchResult> matches(Pattern pattern, String text) {
         return pattern.matcher(text).results().toList();
     }
@@ -77,6 +79,15 @@ class RepositoryTidyTest {
 
         assertThat(Files.readString(README).replace(",", ""))
                 .contains(all.group(2) + " of the " + all.group(1), all.group(3) + " further tests");
+    }
+
+    @Test
+    void theReadmeHasTheLastFirstTryOfTheCorpus() throws IOException {
+        String page = Files.readString(REPOSITORY.resolve("verification/corpus.md"));
+
+        assertThat(README)
+                .content(StandardCharsets.UTF_8)
+                .contains(matches(FIRST_TRY, page).get(0).group());
     }
 
     @Test
