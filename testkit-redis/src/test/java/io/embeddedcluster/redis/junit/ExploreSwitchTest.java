@@ -137,7 +137,7 @@ class ExploreSwitchTest {
 
         assertThat(failures(results)).singleElement().asString().contains("always fails");
         assertThat(summaries(results))
-                .map(summary -> summary.lines().findFirst().orElseThrow().replaceAll(".*#|: judged .*", ""))
+                .map(summary -> summary.lines().findFirst().orElseThrow().replaceAll(".*#|: no bug\\.", ""))
                 .containsExactlyInAnyOrder(
                         "adds[1]",
                         "adds[2]",

@@ -110,7 +110,10 @@ WRONG  Key count has "2", and "1" without faults.
     @Test
     void causeNamesTheWriteThatAKillHasLeftBehind() {
         assertThat(summary(run(MarkingTestCase.class, "embeddedcluster.explore.seconds=1", ONLY_WARN)))
-                .contains("list done lacks \"coat\"", "Steps of worker before the fault: SET of key mark.");
+                .contains(
+                        "List done lacks \"coat\"",
+                        "worker had already made SET of key mark",
+                        "#a-mark-hides-undone-work");
     }
 
     @EmbeddedRedis(cluster = false)

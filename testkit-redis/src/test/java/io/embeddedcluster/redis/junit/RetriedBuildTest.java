@@ -141,7 +141,7 @@ class RetriedBuildTest {
         EngineExecutionResults retried = retry(first);
 
         assertThat(failures(retried)).isEmpty();
-        assertThat(summaries(retried)).singleElement().asString().contains("#test: 1 bug");
+        assertThat(summaries(retried)).singleElement().asString().contains("#test: no bug");
     }
 
     @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)

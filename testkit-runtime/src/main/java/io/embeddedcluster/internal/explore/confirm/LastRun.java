@@ -90,9 +90,12 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
         String title = "Confirmed after " + search.time().elapsed().toSeconds() + " s: a bug of "
                 + Summary.withoutPackage(search.spec().test()) + ", under "
                 + begun.planned().name() + ".";
-        boolean isPrinted = failsTest && search.way().runner().printsFailures();
+
         search.progress()
-                .accept(isPrinted ? title : title + "\n\n" + shown.text().strip() + "\n");
+                .accept(
+                        search.way().runner().printsFinds()
+                                ? title
+                                : title + "\n\n" + shown.text().strip() + "\n");
         if (failsTest) {
             search.time().noteFindThatFailsTheBuild();
         }

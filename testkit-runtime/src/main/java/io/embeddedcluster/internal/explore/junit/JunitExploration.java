@@ -112,11 +112,9 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
     void publish(Explored explored, ExtensionContext reporter) {
         String text = explored.write(files(), ExploringJvm.get().newExplorations::add);
         Summary summary = explored.summary();
-        // Many tests have no logger. The console has each find already, and the long table would hide it.
+        // Many tests have no logger. The long table would hide a find, and the page has it too.
         System.out.println(
-                summary.hasFinds(spec.failures())
-                        ? text.replace(summary.table(), "").replaceAll("(?m)^" + Summary.FIND + ".*\n", "")
-                        : text);
+                summary.withoutFinds(summary.hasFinds(spec.failures()) ? text.replace(summary.table(), "") : text));
         reporter.publishReportEntry("exploration", text);
     }
 }

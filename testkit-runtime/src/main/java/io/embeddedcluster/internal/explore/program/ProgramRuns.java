@@ -69,7 +69,7 @@ final class ProgramRuns implements Runner, AutoCloseable {
     }
 
     @Override
-    public boolean printsFailures() {
+    public boolean printsFinds() {
         return true;
     }
 

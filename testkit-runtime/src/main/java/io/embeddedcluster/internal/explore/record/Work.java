@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  */
 public record Work(Map<String, Integer> counts, Map<String, Integer> due) implements Serializable {
 
-    /** Batches and rollbacks change the number of some steps, so only the first of these steps is due. */
+    /**
+     * Batches and rollbacks change the number of some steps, so only the first of these steps is due. A warm application, or an application after an
+     * outage, also puts the same writes into fewer transactions.
+     */
     public static Work of(JoinedWorld world, StepLog log) {
         List<ClusterParts> counting = world.members().stream()
                 .filter(member -> !world.messageCounts(member).isEmpty())

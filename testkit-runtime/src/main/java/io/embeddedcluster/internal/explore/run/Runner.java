@@ -28,8 +28,8 @@ public interface Runner {
         return List.of();
     }
 
-    /** {@return whether the runner itself prints the failure of a run} */
-    default boolean printsFailures() {
+    /** {@return whether the program of this runner prints each find itself} */
+    default boolean printsFinds() {
         return false;
     }
 }

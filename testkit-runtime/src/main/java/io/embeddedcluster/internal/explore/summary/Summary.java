@@ -47,9 +47,6 @@ public record Summary(
     /** Stands between the failure of a case and the difference of its state. */
     public static final String DIFFERENCE = " | At rest, ";
 
-    /** Begins the line of each find. */
-    public static final String FIND = "Find: ";
-
     static final String NO_TIME = "the time of " + ExplorationSpec.MINUTES
             + " was over (expected: more minutes, or a further build that keeps the files for tools)";
 
@@ -307,10 +304,20 @@ public record Summary(
             lines.add("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.");
         }
         lines.addAll(gaps());
-        finds().forEach(row -> lines.add(FIND + FindText.firstLine(row.failure())));
+        finds().forEach(row -> lines.add(entry(row)));
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         return String.join("\n", lines) + "\n" + table();
+    }
+
+    /** A find that is only a warning fails no test, so the reports of the build get it from the summary. */
+    private static String entry(Row find) {
+        return "Find: " + (FindText.isWhole(find.failure()) ? find.failure() : FindText.firstLine(find.failure()));
+    }
+
+    /** {@return a text with this summary, without the finds} The console has shown each find already. */
+    public String withoutFinds(String text) {
+        return finds().map(find -> entry(find) + "\n").reduce(text, (rest, find) -> rest.replace(find, ""));
     }
 
     /** {@return the last part of the {@link #text}} */
