@@ -3,7 +3,6 @@ package io.embeddedcluster.recipes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
@@ -60,8 +59,7 @@ class OtherSystemsTest {
         splitAndHeal(redis, replicas);
 
         assertThat(lost.timesFired()).isEqualTo(1);
-        // The former master can still answer CLUSTERDOWN, and Jedis does not retry this error.
-        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> client.get("cart:1"), "coat"::equals);
+        assertThat(client.get("cart:1")).isEqualTo("coat");
     }
 
     @Test

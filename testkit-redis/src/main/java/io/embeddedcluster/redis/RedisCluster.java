@@ -173,7 +173,7 @@ public final class RedisCluster extends ForwardingCluster {
                         () -> topology()
                                 .servingMaster(slot)
                                 .map(number -> node(number).name()),
-                        () -> () -> topology().serves(slot) && topology().isFullyReplicated()));
+                        () -> () -> topology().serves(slot) && topology().hasRecovered()));
     }
 
     /** {@return the running replicas that copy a master at present} */
