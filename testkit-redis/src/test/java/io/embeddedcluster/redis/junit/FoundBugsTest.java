@@ -50,7 +50,7 @@ class FoundBugsTest {
         assertThat(explore(testCase))
                 .contains(
                         "  bug: lose-answer [2]",
-                        "message \"hat\" was taken from orders for client #1, but the answer never left the server");
+                        "Message \"hat\" was taken from orders for client #1, but the answer never left the server");
     }
 
     static class GaugeTestCase extends Shop {
@@ -109,7 +109,7 @@ class FoundBugsTest {
 
     @Test
     void lockThatRefusesItsOnlyClientIsAViolation() {
-        assertThat(explore(LockTestCase.class)).contains(" 1 with a bug, ", "and then a further write of this kind");
+        assertThat(explore(LockTestCase.class)).contains(" 1 with a bug, ", "had already made SET of key lock", "#an-own-write-looks-foreign");
     }
 
     static class LockTestCase extends Shop {
@@ -132,7 +132,7 @@ class FoundBugsTest {
     void lossThatDependsOnARaceIsFound() {
         assertThat(explore(RaceTestCase.class))
                 .contains("bug: lose-answer")
-                .containsPattern("The test failed \\d+ s after the fault, and \\d+ s after the servers had recovered");
+                .containsPattern("The servers had recovered \\d+ s earlier");
     }
 
     /** Every second error of the worker costs an order. */

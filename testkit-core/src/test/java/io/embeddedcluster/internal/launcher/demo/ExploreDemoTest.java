@@ -26,7 +26,7 @@ class ExploreDemoTest {
         assertThat(out.toString())
                 .contains(
                         "was never shipped.",
-                        ". The test failed ",
+                        ". The servers had recovered ",
                         "shipper-1 was killed.",
                         "Exploration of the shipper: ");
     }

@@ -39,7 +39,7 @@ final class Headline {
                 .map(Difference::words)
                 .or(() -> workLeft.stream()
                         .findFirst()
-                        .map(work -> "the run has less of " + work + " than the runs without faults"))
+                        .map(work -> work + " came less often than without faults"))
                 .orElse("the test has got a wrong result, in data that the testkit cannot see");
     }
 

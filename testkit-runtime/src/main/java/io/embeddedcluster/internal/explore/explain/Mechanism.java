@@ -1,4 +1,5 @@
 package io.embeddedcluster.internal.explore.explain;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
             case DOUBLED, REORDERED, WRONG -> new WrongWork(course).mechanism();
             case CRASHED -> Optional.empty();
         };
-        return known.orElseGet(() -> unknown(course));
+        return lostDelivery(course).or(() -> known).orElseGet(() -> unknown(course));
     }
 
     static Mechanism told(String... sentences) {
@@ -49,7 +50,12 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
         return candidates.stream().map(Supplier::get).flatMap(Optional::stream).findFirst();
     }
 
-    private static Mechanism ofHalfDone(Course course) {
+    /** The work for such a message can be in memory, so that the run seems to lack no work. */
+private static Optional<Mechanism> lostDelivery(Course course) {
+return course.finding("lost-delivery").filter(any -> course.kind() == FindKind.LOST || course.kind() == FindKind.WRONG).map(story -> told(story).curedBy(Cure.CONFIRM_LAST));
+}
+
+private static Mechanism ofHalfDone(Course course) {
         StepsAroundFault around = course.aroundFault();
         return told(Stream.concat(
                                 around.stepInOpenTransaction().or(around::story).stream(),

@@ -1,4 +1,5 @@
 package io.embeddedcluster.internal.explore.explain;
+import java.util.function.Predicate;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -117,10 +118,18 @@ record UndoneWork(Course course) {
 
     /** A row that only this run has can be work that waits for a relay. Then the mark has done its job. */
     private Optional<Mechanism> markHasStoppedRepeat() {
-        return course.aroundFault()
-                .markBeforeWork(write -> course.failed().times().hasNewRefusal(write, course.hit()))
-                .filter(any -> course.newValue().isEmpty())
-                .map(mark -> Mechanism.afterWay(course, mark).curedBy(Cure.MARK_LAST));
+        Predicate<String> isRefused = write -> course.failed().times().hasNewRefusal(write, course.hit());
+        StepsAroundFault around = course.aroundFault();
+        return around.markBeforeWork(isRefused.and(this::isLock))
+                .map(lock -> Mechanism.afterWay(course, lock).curedBy(course.hasHit(Hit::strikesApplication) ? Cure.TAKE_OVER : Cure.RECOGNIZE_OWN_WRITE))
+                .or(() -> around.markBeforeWork(isRefused).map(mark -> Mechanism.afterWay(course, mark).curedBy(Cure.MARK_LAST)))
+                .filter(any -> course.newValue().isEmpty());
+    }
+
+    /** Unlike a mark, a lock has a second write that releases it. This write is missing too. */
+    private boolean isLock(String write) {
+        String subject = write.substring(write.indexOf(' ') + 1);
+        return course.failed().askedWorkLeft().stream().anyMatch(work -> !work.equals(write) && work.substring(work.indexOf(' ') + 1).equals(subject));
     }
 
     private Optional<Mechanism> failedCallIsDropped() {

@@ -30,7 +30,7 @@ class HeadlineTest {
         assertThat(Headline.of(FindKind.LOST, List.of(COUNT), "timed out", List.of("INCR")))
                 .isEqualTo(COUNT.words());
         assertThat(Headline.of(FindKind.LOST, List.of(MAIL), "timed out", List.of("POST /payments")))
-                .contains("less of POST /payments");
+                .contains("POST /payments came less often");
         assertThat(Headline.of(FindKind.WRONG, List.of(), "timed out", List.of()))
                 .contains("data that the testkit cannot see");
     }
