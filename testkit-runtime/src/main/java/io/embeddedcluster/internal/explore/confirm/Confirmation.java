@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.run.Purpose;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +59,42 @@ public record Confirmation(Evidence first, boolean bearsLostRequest, List<Eviden
             return Purpose.EXCLUDE_CHANCE;
         }
         return first.ending() == Evidence.Ending.FAILED_AT_REST ? Purpose.OUTWAIT_BEFORE_LOOK : Purpose.OUTWAIT;
+    }
+
+    /** {@return whether the find has come in each repeat so far, and the test has never failed by itself} */
+    boolean isSteady(Controls controls) {
+        return !repeats.isEmpty() && failureCount() == repeats.size() && controls.failedCount() == 0;
+    }
+
+    /**
+     * Returns the runs that confirm a steady find. It gets the fewest repeats whose turns have room for the missing runs without faults.
+     *
+     * @param controlsPerTurn at least 1
+     */
+    Remainder remainder(Controls controls, int controlsPerTurn) {
+        return IntStream.iterate(Math.max(LEAST_FAILURES, repeats.size() + 1), all -> all + 1)
+                .mapToObj(all -> new Remainder(all - repeats.size(), missingControls(controls, all)))
+                .filter(runs -> runs.controlCount() <= runs.repeatCount() * controlsPerTurn)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The load of the machine can change, so at least one run without faults comes between the repeats. */
+    private static int missingControls(Controls controls, int failureCount) {
+        int count = 1;
+        while (new Controls(controls.passedCount() + count, 0).chanceOf(failureCount, failureCount) > MOST_CHANCE) {
+            count++;
+        }
+        return count;
+    }
+
+    /** The repeats, and the runs without faults, that a confirmation still needs. */
+    record Remainder(int repeatCount, int controlCount) {
+
+        /** {@return how many runs without faults follow a repeat} */
+        int controlsAfter(int repeatIndex) {
+            return (controlCount + repeatCount - 1 - repeatIndex) / repeatCount;
+        }
     }
 
     /** {@return the result of the case; empty if it needs a further turn} */

@@ -21,6 +21,7 @@ public final class ControlRuns {
     private Controls counts = new Controls(2, 0);
 
     private String firstFailure = "";
+    private int perTurn = LEAST_PER_TURN;
 
     ControlRuns(Runs runs) {
         this.runs = runs;
@@ -37,21 +38,33 @@ public final class ControlRuns {
         }
     }
 
+    /** {@return how many runs the last turn has had room for} */
+    int perTurn() {
+        return perTurn;
+    }
+
     /** Executes the runs of one turn, beside a repeat that has begun at a time of {@link System#nanoTime}. */
     void executeBeside(CompletableFuture<Outcome> repeat, long turnNanos, Way way) {
         if (way.width() == 1) {
             runs.await(repeat);
         }
         long endNanos = 2 * System.nanoTime() - turnNanos;
-        for (int count = 0; count < MOST_PER_TURN; count++) {
-            if (count >= LEAST_PER_TURN && repeat.isDone() && System.nanoTime() - endNanos > 0) {
+        for (perTurn = 0; perTurn < MOST_PER_TURN; perTurn++) {
+            if (perTurn >= LEAST_PER_TURN && repeat.isDone() && System.nanoTime() - endNanos > 0) {
                 return;
             }
-            Outcome control = runs.execute(way.runner(), QuietRun.control());
-            if (control.hasBegun()) {
-                count(control);
-            }
+            countWhenEnded(begin(way));
         }
+    }
+
+    /** Begins a run as soon as the way has room for it. */
+    CompletableFuture<Outcome> begin(Way way) {
+        runs.awaitRoom(way.width());
+        return runs.begin(way.runner(), QuietRun.control());
+    }
+
+    void countWhenEnded(CompletableFuture<Outcome> control) {
+        Optional.of(runs.await(control)).filter(Outcome::hasBegun).ifPresent(this::count);
     }
 
     private void count(Outcome outcome) {

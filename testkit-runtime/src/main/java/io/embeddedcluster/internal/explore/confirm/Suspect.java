@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.moment.ContextDeployments;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,17 +82,17 @@ public final class Suspect {
 
     /** Repeats the case in turns with runs without faults, until chance cannot explain the failures. */
     public Optional<JudgedCase> unlessItComesAgain() {
-        search.runs().awaitAll();
         Optional<Result> result = resultSoFar();
         while (result.isEmpty()) {
-            if (begun.way().postponesConfirmation(search.time())) {
+            if (isPostponed()) {
                 return Optional.of(end(SetAside.POSTPONED));
             }
-            Outcome repeat = repeat();
-            if (repeat.runReport().isEmpty()) {
-                return Optional.of(search.incidents().withoutRecord(planned, repeat));
+            for (Outcome repeat : confirmation.isSteady(search.controls().counts()) ? remainingTurns() : oneTurn()) {
+                if (repeat.runReport().isEmpty()) {
+                    return Optional.of(search.incidents().withoutRecord(planned, repeat));
+                }
+                confirmation = confirmation.plus(repeat.runReport().get().evidence());
             }
-            confirmation = confirmation.plus(repeat.runReport().get().evidence());
             result = resultSoFar();
         }
         return result.map(this::saved).filter(any -> !any.isFind()).map(this::end);
@@ -103,12 +104,37 @@ public final class Suspect {
                 search.isTimeOver() || begun.way().isTimeOverFor(search.time(), begun.begin()));
     }
 
-    private Outcome repeat() {
+    private List<Outcome> oneTurn() {
         long turnNanos = System.nanoTime();
-        CompletableFuture<Outcome> end = search.runs()
+        CompletableFuture<Outcome> repeat = beginRepeat();
+        search.controls().executeBeside(repeat, turnNanos, begun.way());
+        return List.of(search.runs().await(repeat));
+    }
+
+    /** The runs that a steady find still needs are known, so no run waits for the end of an earlier turn. */
+    private List<Outcome> remainingTurns() {
+        ControlRuns controls = search.controls();
+        Confirmation.Remainder remainder = confirmation.remainder(controls.counts(), controls.perTurn());
+        List<CompletableFuture<Outcome>> repeats = new ArrayList<>();
+        List<CompletableFuture<Outcome>> withoutFaults = new ArrayList<>();
+        for (int index = 0; index < remainder.repeatCount() && !isPostponed(); index++) {
+            repeats.add(beginRepeat());
+            for (int count = 0; count < remainder.controlsAfter(index); count++) {
+                withoutFaults.add(controls.begin(begun.way()));
+            }
+        }
+        withoutFaults.forEach(controls::countWhenEnded);
+        return repeats.stream().map(search.runs()::await).toList();
+    }
+
+    private CompletableFuture<Outcome> beginRepeat() {
+        search.runs().awaitRoom(begun.way().width());
+        return search.runs()
                 .begin(begun.way().runner(), FaultRun.further(planned, search.baselines(), confirmation.nextPurpose()));
-        search.controls().executeBeside(end, turnNanos, begun.way());
-        return search.runs().await(end);
+    }
+
+    private boolean isPostponed() {
+        return begun.way().postponesConfirmation(search.time());
     }
 
     /** Holds the test as long without a fault. A key can expire meanwhile, and no fault is to blame for this. */

@@ -87,6 +87,13 @@ public final class Runs {
         open.forEach(this::await);
     }
 
+    /** Waits until fewer than so many runs are open. */
+    public void awaitRoom(int width) {
+        for (open.removeIf(CompletableFuture::isDone); open.size() >= width; open.removeIf(CompletableFuture::isDone)) {
+            await(CompletableFuture.anyOf(open.toArray(CompletableFuture<?>[]::new)));
+        }
+    }
+
     /** Executes runs side by side. */
     public List<Outcome> executeTogether(Runner runner, List<QuietRun> runs) {
         count += runs.size();

@@ -7,10 +7,12 @@ import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
 import io.embeddedcluster.internal.explore.judge.Evidence.Faults;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +56,27 @@ class ConfirmationTest {
                 .isEqualTo(Optional.ofNullable(result));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # passed controls | controls per turn | further repeats | further controls
+            4                 | 2                 | 3               | 6
+            6                 | 4                 | 3               | 4
+            7                 | 5                 | 2               | 10
+            40                | 2                 | 2               | 1
+            """)
+    void steadyFindGetsJustTheRunsThatConfirmIt(int passedCount, int perTurn, int repeatCount, int controlCount) {
+        Confirmation runs = new Confirmation(run('F'), false, List.of(run('F')));
+
+        Confirmation.Remainder remainder = runs.remainder(new Controls(passedCount, 0), perTurn);
+
+        assertThat(remainder).isEqualTo(new Confirmation.Remainder(repeatCount, controlCount));
+        assertThat(IntStream.range(0, repeatCount).map(remainder::controlsAfter).sum())
+                .isEqualTo(controlCount);
+        Confirmation whole = new Confirmation(run('F'), false, Collections.nCopies(1 + repeatCount, run('F')));
+        assertThat(whole.result(new Controls(passedCount + controlCount, 0), false))
+                .contains(Judgment.DEADLINE);
+    }
+
     /** {@return the share of first failures that become finds, if the test fails at these rates with and without the fault} */
     private static double shareOfFinds(double withFault, double withoutFault) {
         RandomGenerator random = new SplittableRandom(1);
@@ -63,8 +86,14 @@ class ConfirmationTest {
             Confirmation runs = new Confirmation(run('F'), false, List.of());
             Controls controls = new Controls(2, 0);
             while (runs.result(controls, false).isEmpty()) {
-                runs = runs.plus(run(random.nextDouble() < withFault ? 'F' : 'P'));
-                controls = controls.plus(random.nextDouble() >= withoutFault).plus(random.nextDouble() >= withoutFault);
+                Confirmation.Remainder next =
+                        runs.isSteady(controls) ? runs.remainder(controls, 2) : new Confirmation.Remainder(1, 2);
+                for (int repeat = 0; repeat < next.repeatCount(); repeat++) {
+                    runs = runs.plus(run(random.nextDouble() < withFault ? 'F' : 'P'));
+                }
+                for (int control = 0; control < next.controlCount(); control++) {
+                    controls = controls.plus(random.nextDouble() >= withoutFault);
+                }
             }
             findCount += runs.result(controls, false).orElseThrow() == Judgment.DEADLINE ? 1 : 0;
         }

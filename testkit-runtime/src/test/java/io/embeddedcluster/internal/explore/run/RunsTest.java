@@ -43,6 +43,20 @@ class RunsTest {
     }
 
     @Test
+    void endOfAnyOpenRunMakesRoomForTheNextRun() {
+        CompletableFuture<Outcome> slow = runs.begin((run, seed) -> new CompletableFuture<>(), QuietRun.control());
+        CompletableFuture<Outcome> quick = runs.begin((run, seed) -> new CompletableFuture<>(), QuietRun.control());
+        Future<?> room = junit.submit(() -> runs.awaitRoom(2));
+        await("the exploration waits for both runs").atMost(LIMIT).until(() -> quick.getNumberOfDependents() > 0);
+        assertThat(room).isNotDone();
+
+        quick.complete(Outcome.NOT_BEGUN);
+
+        assertThat(room).succeedsWithin(LIMIT);
+        assertThat(slow).isNotDone();
+    }
+
+    @Test
     void runInTheOwnJvmGetsAThread() {
         Future<Outcome> exploration = junit.submit(() -> runs.execute(own, QuietRun.control()));
 
