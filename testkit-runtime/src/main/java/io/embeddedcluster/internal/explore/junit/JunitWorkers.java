@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.stub.StubUse;
 import io.embeddedcluster.internal.explore.run.way.Workers;
+import io.embeddedcluster.internal.explore.run.worker.LibraryClasses;
 import io.embeddedcluster.internal.explore.run.worker.WorkerCommand;
 import io.embeddedcluster.internal.explore.run.worker.WorkerJvm;
 import io.embeddedcluster.internal.explore.run.worker.WorkerLostException;
@@ -58,6 +59,7 @@ final class JunitWorkers implements Workers {
     private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
     private Optional<AgentFit> agent = Optional.empty();
     private boolean keepsContext;
+    private boolean hasSecondWorker;
     private volatile boolean usesEachOnce;
     private List<Runnable> lentPorts = List.of();
 
@@ -186,7 +188,25 @@ final class JunitWorkers implements Workers {
         } catch (WorkerLostException lost) {
             end = CompletableFuture.completedFuture(Outcome.lost(String.valueOf(lost.getMessage())));
         }
+        if (count > 1 && !hasSecondWorker) {
+            hasSecondWorker = true;
+            startSecondWorker(command);
+        }
         return end.whenComplete((outcome, problem) -> meeting.countDown());
+    }
+
+    /** The first run must work alone. Meanwhile, the worker of the next run starts, and loads classes. */
+    private void startSecondWorker(WorkerCommand command) {
+        try {
+            WorkerJvm worker = pool.take(command);
+            idle.addLast(worker);
+            if (worker.isNew()) {
+                Serializable unusedAnswer =
+                        worker.order(LibraryClasses.ofThisJvm(command), question -> "", ANSWER_LIMIT);
+            }
+        } catch (WorkerLostException lost) {
+            // The first run of this worker meets the same problem, and reports it.
+        }
     }
 
     /** No other test runs beside the exploration of an undeclared cluster. An idle worker of another kind would keep the ports. */

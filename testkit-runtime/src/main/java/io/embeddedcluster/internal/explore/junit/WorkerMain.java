@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.explore.run.worker.Leftovers;
+import io.embeddedcluster.internal.explore.run.worker.LibraryClasses;
 import io.embeddedcluster.internal.explore.run.worker.ParentJvm;
 import io.embeddedcluster.internal.explore.run.worker.TemporaryFolders;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
@@ -109,7 +110,11 @@ final class WorkerMain {
     private void serve() {
         takeOrder();
         while (true) {
-            if (!(order instanceof Execute execute)) {
+            if (order instanceof LibraryClasses classes) {
+                parent.answer("");
+                classes.loadUntil(parent::hasOrder);
+                takeOrder();
+            } else if (!(order instanceof Execute execute)) {
                 test = Optional.empty();
                 answer(
                         order instanceof WorkerOrders.ShowAgent

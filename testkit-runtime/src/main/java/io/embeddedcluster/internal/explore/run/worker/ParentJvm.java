@@ -78,6 +78,11 @@ public final class ParentJvm {
         limit.start();
     }
 
+    /** {@return whether the next order waits} */
+    public boolean hasOrder() {
+        return !orders.isEmpty();
+    }
+
     /** Waits for the next order. */
     public Serializable nextOrder() {
         Serializable order = take(orders);

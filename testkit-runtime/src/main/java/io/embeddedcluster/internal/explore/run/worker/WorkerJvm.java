@@ -47,6 +47,11 @@ public final class WorkerJvm {
         return command;
     }
 
+    /** {@return whether the worker has had no order yet} */
+    public boolean isNew() {
+        return !answer.isDone();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }
