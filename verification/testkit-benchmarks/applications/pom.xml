@@ -20,6 +20,7 @@
     <module>spring</module>
     <module>outbox</module>
     <module>embedded-kafka</module>
+    <module>bugs</module>
   </modules>
 
   <properties>

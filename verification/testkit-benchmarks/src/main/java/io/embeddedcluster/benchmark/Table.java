@@ -17,6 +17,7 @@ enum Table {
     FAILOVER,
     REDIS,
     RABBITMQ,
+    FIND,
     EXPLORE,
     RESULTS;
 
@@ -33,6 +34,9 @@ enum Table {
         }
         if (row == Row.EMBEDDED_KAFKA_SUITE) {
             return DROPIN;
+        }
+        if (row.isFirstFind()) {
+            return FIND;
         }
         if (row.isUserTest()) {
             return EXPLORE;
@@ -51,7 +55,7 @@ enum Table {
 
     /** {@return whether each row gets all its rounds, however slow it is, because one JVM would show too much noise} */
     boolean needsManyJvms() {
-        return this == JMS || this == EXPLORE || this == DROPIN || this == SQL;
+        return this == JMS || this == FIND || this == EXPLORE || this == DROPIN || this == SQL;
     }
 
     /** {@return the number of rounds, unless an option names another number} */
@@ -59,7 +63,7 @@ enum Table {
         return switch (this) {
             case EXPLORE -> 41; // to show a difference of a few percent
             case JMS -> 21;
-            case DROPIN, SQL -> 3;
+            case DROPIN, SQL, FIND -> 3;
             default -> 9;
         };
     }

@@ -71,8 +71,25 @@ final class UserTests {
                                         .time()
                                         .toMillis()
                                 / 1000));
+            case FIND_KAFKA -> firstFind("PackerTest", "Kafka");
+            case FIND_RABBITMQ -> firstFind("ForwarderTest", "RabbitMQ");
+            case FIND_REDIS -> firstFind("PickerTest", "Redis");
+            case FIND_JMS -> firstFind("BillerTest", "ActiveMQ Classic");
+            case FIND_POSTGRES -> firstFind("ClerkTest", "PostgreSQL");
             default -> throw new IllegalArgumentException(row + " is no JUnit test");
         };
+    }
+
+    private List<Figure> firstFind(String test, String system) throws IOException, InterruptedException {
+        if (!newerClasses.isEmpty()) {
+            throw new IllegalStateException("benchmark.classes does not reach the builds of a first find");
+        }
+        Path application = module.resolve("applications").resolve("bugs");
+        return new FirstFind(application, jars(application.resolve("target"))).measure(test, system);
+    }
+
+    private static List<String> jars(Path target) throws IOException {
+        return List.of(Files.readString(target.resolve("class-path.txt")).split(File.pathSeparator, -1));
     }
 
     private List<Figure> outbox(Peer peer) throws IOException, InterruptedException {
@@ -136,8 +153,7 @@ final class UserTests {
 
     private String classPath(Peer peer, String application) throws IOException, InterruptedException {
         Path target = module.resolve("applications").resolve(application).resolve("target");
-        List<String> jars =
-                List.of(Files.readString(target.resolve("class-path.txt")).split(File.pathSeparator, -1));
+        List<String> jars = jars(target);
         List<String> all = new ArrayList<>(List.of(
                 target.resolve("classes").toString(),
                 target.resolve("test-classes").toString()));

@@ -39,6 +39,11 @@ public enum Row {
     EXPLORE_SERVICE,
     EXPLORE_SPRING,
     EXPLORE_OUTBOX,
+    FIND_KAFKA,
+    FIND_RABBITMQ,
+    FIND_REDIS,
+    FIND_JMS,
+    FIND_POSTGRES,
     FIRST_RECORD_JUNIT,
     EMBEDDED_KAFKA_SUITE,
     ROUND_TRIP,
@@ -76,7 +81,7 @@ public enum Row {
             return peer == Peer.TESTKIT_ONE || peer == Peer.SPRING;
         }
         if (peer == Peer.RELEASE) {
-            return isUserTest();
+            return isUserTest() && !isFirstFind();
         }
         if (peer == Peer.KAFKA_SHORT) {
             return this == FAILOVER;
@@ -103,6 +108,7 @@ public enum Row {
             case IDLE, FOOTPRINT -> !peer.hasProcesses() && size.protocol() != Peer.Protocol.JMS;
             case PROGRAM, HISTORY, EXPLORED_RUN, EXPLORE_SERVICE, EXPLORE_SPRING, EXPLORE_OUTBOX, FIRST_RECORD_JUNIT ->
                 peer == Peer.TESTKIT;
+            case FIND_KAFKA, FIND_RABBITMQ, FIND_REDIS, FIND_JMS, FIND_POSTGRES -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
             case FIRST_RECORD,
@@ -132,7 +138,12 @@ public enum Row {
 
     /** {@return whether this row runs a JUnit test of the folder {@code applications}, instead of {@link #measure}} */
     public boolean isUserTest() {
-        return isExploration() || this == FIRST_RECORD_JUNIT || this == EMBEDDED_KAFKA_SUITE;
+        return isExploration() || isFirstFind() || this == FIRST_RECORD_JUNIT || this == EMBEDDED_KAFKA_SUITE;
+    }
+
+    /** {@return whether this row builds a service with a bug} */
+    public boolean isFirstFind() {
+        return name().startsWith("FIND_");
     }
 
     /** {@return whether this row runs an exploration, which can take minutes} */
@@ -195,8 +206,16 @@ public enum Row {
             case RATES_TLS -> new Rates(1_024, 100_000, Transport.TLS);
             case HISTORY -> new HistoryCost();
             case EXPLORED_RUN -> new ExploredRun();
-            case EXPLORE_SERVICE, EXPLORE_SPRING, EXPLORE_OUTBOX, FIRST_RECORD_JUNIT, EMBEDDED_KAFKA_SUITE ->
-                throw new UnsupportedOperationException(this + " is a JUnit test");
+            case EXPLORE_SERVICE,
+                    EXPLORE_SPRING,
+                    EXPLORE_OUTBOX,
+                    FIND_KAFKA,
+                    FIND_RABBITMQ,
+                    FIND_REDIS,
+                    FIND_JMS,
+                    FIND_POSTGRES,
+                    FIRST_RECORD_JUNIT,
+                    EMBEDDED_KAFKA_SUITE -> throw new UnsupportedOperationException(this + " is a JUnit test");
             case ROUND_TRIP -> new RoundTrip(0);
             case ROUND_TRIP_AMONG_1000 -> new RoundTrip(1_000);
             case GROUP_JOIN -> new GroupJoin();
