@@ -19,11 +19,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -174,6 +176,52 @@ class WorkersTest {
         void test(RedisCluster redis) throws InterruptedException {
             TimeUnit.SECONDS.sleep(301);
             counts(redis);
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void longWaitIsRepeatedInRealTimeOnlyIfWorkIsMissing() {
+        assertThat(invocations(run(DoubledWorkTestCase.class, TWO)))
+                .containsExactly("lose-answer at the middle RPUSH of key parcels, in a worker");
+        assertThat(invocations(run(LostWorkTestCase.class, TWO)))
+                .containsExactly("lose-request at the middle RPUSH of key parcels, again");
+    }
+
+    @EmbeddedRedis(cluster = false)
+    abstract static class Packing {
+        /** Lets another thread pack one parcel, and waits longer for it than a short run lasts. */
+        static void packs(RedisCluster redis, int tries) {
+            new Thread(() -> pack(redis, tries)).start();
+            Awaitility.await().atMost(Duration.ofSeconds(11)).untilAsserted(() -> {
+                try (Jedis reader = new Jedis(HostAndPort.from(redis.addresses()))) {
+                    assertThat(reader.lrange("parcels", 0, -1)).containsExactly("coat");
+                }
+            });
+        }
+
+        private static void pack(RedisCluster redis, int tries) {
+            try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
+                client.rpush("parcels", "coat");
+            } catch (JedisException failed) {
+                if (tries > 1) {
+                    pack(redis, tries - 1);
+                }
+            }
+        }
+    }
+
+    static class DoubledWorkTestCase extends Packing {
+        @ExploreTest(except = {"LRANGE", "close", "late", "outage", "request", "restart", "loading", "then"})
+        void test(RedisCluster redis) {
+            packs(redis, 2);
+        }
+    }
+
+    static class LostWorkTestCase extends Packing {
+        @ExploreTest(except = {"LRANGE", "close", "late", "outage", "answer", "restart", "then"})
+        void test(RedisCluster redis) {
+            packs(redis, 1);
         }
     }
 

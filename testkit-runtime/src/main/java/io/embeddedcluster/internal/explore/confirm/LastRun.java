@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.explore.explain.FindText;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.plan.SearchTime;
 import io.embeddedcluster.internal.explore.run.FaultRun;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.RunReport;
@@ -31,8 +32,14 @@ record LastRun(SearchParts search, BegunCase begun, RunReport first, Confirmatio
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
                 && !first.wasHeld()
                 && begun.way().canCauseFailure();
-        boolean needsRealTime =
-                (find.failsTest() || isQuickCheck) && !find.isTooLong() && !find.isInSetUp() && !stallsThread();
+        // Real time refutes the find of a held test only by doing missing work. Otherwise it would only use up the
+        // timeout of the test.
+        boolean waitsInVain = first.wasHeld() && !first.evidence().hasWorkLeft() && !SearchTime.isShort(first.time());
+        boolean needsRealTime = (find.failsTest() || isQuickCheck)
+                && !waitsInVain
+                && !find.isTooLong()
+                && !find.isInSetUp()
+                && !stallsThread();
         Runner runner =
                 needsRealTime ? search.way().runnerInRealTime() : begun.way().runner();
         if (first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.HITS_CONTEXT))) {

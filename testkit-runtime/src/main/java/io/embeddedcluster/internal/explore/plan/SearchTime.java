@@ -80,9 +80,14 @@ public final class SearchTime {
         return hasFailedBuild && elapsed().compareTo(latestLimit) >= 0;
     }
 
+    /** {@return whether a run of this length always fits in real time} */
+    public static boolean isShort(Duration run) {
+        return run.compareTo(ALWAYS_SHOWN) <= 0;
+    }
+
     /** {@return whether a run of this length fits in real time} */
     public boolean allows(Duration run) {
-        return run.compareTo(ALWAYS_SHOWN) <= 0
+        return isShort(run)
                 || (run.compareTo(LONGEST_SHOWN) <= 0
                         && elapsed().plus(run).compareTo(latestLimit.plus(quarter())) <= 0);
     }
