@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The cases that a search has not begun. Each run can add cases with a second fault, and changes the order: a fault or a moment comes sooner if its runs
- * have shown something new, and later if they have only cost time.
+ * have shown something new, and later if they have only cost time. A fault with a high {@linkplain Yields yield} comes sooner too.
  *
  * <p>Threading: the thread of the exploration.
  */
@@ -142,10 +142,11 @@ public final class Agenda {
     }
 
     private double promise(Case waiting) {
-        return keys(waiting)
-                .mapToDouble(key -> (WORTH_OF_NEWS + worths.getOrDefault(key, 0.0))
-                        / (WORTH_OF_NEWS + costs.getOrDefault(key, 0.0)))
-                .sum();
+        return Yields.of(waiting.lastAim().fault())
+                * keys(waiting)
+                        .mapToDouble(key -> (WORTH_OF_NEWS + worths.getOrDefault(key, 0.0))
+                                / (WORTH_OF_NEWS + costs.getOrDefault(key, 0.0)))
+                        .sum();
     }
 
     private static Stream<String> keys(Case any) {

@@ -62,6 +62,19 @@ class AgendaTest {
     }
 
     @Test
+    void faultThatHasShownManyBugsElsewhereComesSooner() {
+        Agenda agenda = agenda(
+                IntStream.range(0, 60)
+                        .mapToObj(key -> single(key % 2 == 0 ? "late-answer" : "lose-answer", key))
+                        .toList(),
+                List.of());
+
+        assertThat(Stream.generate(agenda::take).limit(20).skip(EarlierResults.FIXED_CASES))
+                .extracting(Case::faults)
+                .containsOnly("lose-answer");
+    }
+
+    @Test
     void earlyCaseOfThePlanComesEvenIfItsFaultAndItsMomentAreDull() {
         List<Case> plan = new ArrayList<>();
         IntStream.range(0, 4).forEach(key -> plan.add(single("dull", key + 1)));
