@@ -23,7 +23,7 @@ record UndoneWork(Course course) {
     /** What the servers have done comes first, because the application can only react to it. */
     Optional<Mechanism> mechanism() {
         return Mechanism.first(List.of(
-                this::serverLacksPreparation,
+                this::serverLacksPreparation, this::serverIsEmpty,
                 this::serverHasLostWrite,
                 this::serverHasGivenUp,
                 this::messageHasOvertakenCommit,
@@ -45,12 +45,17 @@ record UndoneWork(Course course) {
                         .curedBy(Cure.PREPARE_AGAIN));
     }
 
-    private Optional<Mechanism> serverHasLostWrite() {
+    /** No usual cure brings such data back. */
+private Optional<Mechanism> serverIsEmpty() {
+return Optional.of(Mechanism.afterWay(course)).filter(any -> course.hasHit(hit -> hit.has(FaultType.Trait.LOSES_DATA)));
+}
+
+private Optional<Mechanism> serverHasLostWrite() {
         return course.finding("lost-(write|message)")
                 .map(story -> Mechanism.told(story)
                         .curedBy(
                                 Cure.AWAIT_REPLICAS,
-                                hasServers() && !course.hasHit(hit -> hit.has(FaultType.Trait.LOSES_DATA))));
+                                hasServers()));
     }
 
     private Optional<Mechanism> serverHasGivenUp() {

@@ -45,7 +45,10 @@ public final class FailedTest {
         differences = new UsualState(run.usual().states()).differences(run.state());
         decisive = lossOfData()
                 .map(fault -> new EmptyServer(
-                                record.steps(), Objects.requireNonNullElse(fault.recoveredNanos(), thrown.nanos()))
+                                record.steps(),
+                                fault.requireHit().call(),
+                                Objects.requireNonNullElse(fault.recoveredNanos(), thrown.nanos()),
+                                thrown.nanos())
                         .stop())
                 .orElseGet(this::halfDone);
     }
@@ -133,7 +136,7 @@ public final class FailedTest {
     public Optional<String> lastingRefusal() {
         return times.hits()
                 .findFirst()
-                .flatMap(hit -> new EmptyServer(record.steps(), hit.nanos())
+                .flatMap(hit -> new EmptyServer(record.steps(), hit.call(), hit.nanos(), thrown.nanos())
                         .refusedMoments()
                         .findFirst());
     }

@@ -3,9 +3,12 @@ package io.embeddedcluster.internal.explore.judge;
 import static io.embeddedcluster.internal.explore.judge.GivenRun.second;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.FaultType.Side;
 import io.embeddedcluster.internal.catalog.FaultType.Trait;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.record.StepLog;
+import io.embeddedcluster.internal.explore.record.Steps;
+import io.embeddedcluster.internal.source.Caller;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -16,6 +19,7 @@ class EmptyServerTest {
 
     private static final String READ = "XREADGROUP of key jobs";
     private static final String ADD = "XADD of key jobs";
+    private static final String LOOK_UP = "GET SCHEMA";
 
     private final GivenRun run = new GivenRun();
 
@@ -54,6 +58,43 @@ class EmptyServerTest {
 
         assertThat(judge(last(READ, RequestRole.RECEIVES, 9), last("XGROUP of key jobs", RequestRole.WRITES, 21)))
                 .isEqualTo(Judgment.EXPECTED_LOSS);
+    }
+
+    @Test
+    void readOfTheLostDataIsAFindOnlyIfItLastsAndNothingElseHappens() {
+        assertThat(isStuck(130, lastInVain(LOOK_UP, 100))).isTrue();
+
+        assertThat(isStuck(130, lastInVain(LOOK_UP, 60))).isFalse();
+        assertThat(isStuck(20, lastInVain(LOOK_UP, 19))).isFalse();
+        assertThat(isStuck(130, lastInVain("GET of key settings", 100))).isFalse();
+        assertThat(isStuck(
+                        130, lastInVain(LOOK_UP, 129), last("OFFSET_COMMIT of group shop", RequestRole.CONFIRMS, 125)))
+                .isFalse();
+        assertThat(isStuck(130, lastInVain(LOOK_UP, 100), last("PRODUCE of topic parked", RequestRole.SENDS, 101)))
+                .isFalse();
+    }
+
+    private static boolean isStuck(int failureSecond, StepLog.Kind... kinds) {
+        return new EmptyServer(
+                        new Steps(List.of(kinds), List.of(), Map.of(), null),
+                        GivenRun.call(LOOK_UP, RequestRole.READS, Side.BEFORE, Caller.APPLICATION),
+                        second(11),
+                        second(failureSecond))
+                .stop()
+                .isPresent();
+    }
+
+    private static StepLog.Kind lastInVain(String moment, int second) {
+        return new StepLog.Kind(
+                moment,
+                StepLog.Form.EMPTY_ANSWER,
+                "broker-1",
+                RequestRole.READS,
+                false,
+                false,
+                50,
+                List.of(),
+                second(second));
     }
 
     @Test
