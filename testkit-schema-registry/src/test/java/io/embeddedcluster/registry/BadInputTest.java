@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +71,27 @@ class BadInputTest {
                 .fails(42201, "version 1 of subject egg");
         rest.register("kept", record("Kept"), references("Kept", "kept", 2)).fails(42201, "version 2 of subject kept");
         rest.register("new", "{\"$ref\":\"#\"}", "'schemaType':'JSON'").fails(42201, "circle");
+    }
+
+    @Test
+    void circleCannotBeClosedThroughADeletedVersion() {
+        rest.register("hen", record("Hen")).id();
+        rest.register("egg", record("Egg"), references("Hen", "hen", 1)).id();
+        List.of("egg", "hen", "hen?permanent=true")
+                .forEach(subject -> rest.delete("/subjects/" + subject).json());
+
+        rest.register("hen", record("Hen"), references("Egg", "egg", 1)).fails(42201, "version 1 of subject hen");
+        rest.delete("/subjects/egg?permanent=true").json();
+    }
+
+    @Test
+    void bodyMayReachItsLimit() {
+        String body = Rest.body(KEPT);
+        String longest = body + " ".repeat((4 << 20) - body.length());
+
+        assertThat(rest.post("/subjects/kept/versions", longest).text("version"))
+                .isEqualTo("1");
+        rest.post("/subjects/new/versions", longest + " ").fails(413, "4194305 bytes");
     }
 
     @Test
