@@ -22,10 +22,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -229,6 +231,64 @@ class RegistryNodeTest {
             rest.get("/schemas/ids/2").fails(503);
 
             assertThat(List.of(restart, refusal)).allMatch(fault -> fault.timesFired() == 1);
+        }
+    }
+
+    @Test
+    void outageAtARequestToTheRegistrySparesTheBrokers() {
+        try (Cluster cluster = withRegistry().start();
+                World world = World.of(cluster);
+                KafkaProducer<String, String> shop = new KafkaProducer<>(
+                        cluster.clientProperties(), new StringSerializer(), new StringSerializer())) {
+            Rest rest = Rest.of(cluster);
+            rest.register("orders-value", record("Order")).id();
+
+            try (Fault outage = world.faults().at("GET SCHEMA").onCall(1).inject("long-outage")) {
+                assertThatThrownBy(() -> rest.get("/schemas/ids/1")).hasCauseInstanceOf(IOException.class);
+                assertThat(shop.send(new ProducerRecord<>("orders", "coat"))).succeedsWithin(Duration.ofSeconds(60));
+                assertThatThrownBy(() -> rest.get("/subjects")).hasCauseInstanceOf(IOException.class);
+                assertThat(outage.timesFired()).isOne();
+            }
+
+            assertThat(rest.get("/schemas/ids/1").text("schema")).isEqualTo(record("Order"));
+        }
+    }
+
+    @Test
+    void lostSchemasStayLostAndTheirIdsStayUnused() {
+        try (Cluster cluster = withRegistry().start();
+                World world = World.of(cluster)) {
+            Rest rest = Rest.of(cluster);
+            rest.register("item", record("Item")).id();
+            rest.register(
+                            "orders-value",
+                            record("Order", "{'name':'item','type':'Item'}"),
+                            references("Item", "item", 1))
+                    .id();
+
+            try (Fault loss = world.faults().at("GET SCHEMA").onCall(1).inject("lose-data")) {
+                rest.get("/schemas/ids/2").fails(40403);
+                assertThat(loss.timesFired()).isOne();
+            }
+            cluster.schemaRegistry().kill();
+            cluster.schemaRegistry().start();
+
+            rest.get("/subjects?deleted=true").is("[]");
+            assertThat(rest.register("item", record("Item")).id()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void chainOfMoreThanAHundredReferencesIsRefused() {
+        try (Cluster cluster = withRegistry().start()) {
+            Rest rest = Rest.of(cluster);
+            rest.register("s0", record("R0")).id();
+            IntFunction<Rest.Answer> link = number -> rest.register(
+                    "s" + number, record("R" + number), references("R" + (number - 1), "s" + (number - 1), 1));
+            IntStream.rangeClosed(1, 100).forEach(number -> link.apply(number).id());
+
+            link.apply(101).fails(501, "more than 100 references");
+            assertThat(cluster.schemaRegistry().subjects()).hasSize(101);
         }
     }
 

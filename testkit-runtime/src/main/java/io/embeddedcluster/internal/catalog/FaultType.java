@@ -74,6 +74,11 @@ public record FaultType(
         NEEDS_NO_RECONNECT,
         /** The first occurrence shows as much as a later one, and it comes however the client batches its messages. So it is tried first. */
         SUITS_FIRST_CALL,
+        /**
+         * Only a client with a cold cache makes the request, and this client cannot work without the answer. So a plan does not postpone the fault at a read,
+         * and a search tries it again after a restart of the application.
+         */
+        SUITS_COLD_CACHE,
         /** The fault can also come while a client starts. */
         SUITS_START,
         /** The fault can also come between the calls of a client, as in its idle time. Its {@code apis} do not count there. */

@@ -52,6 +52,14 @@ public interface Registry {
      */
     int register(String subject, String type, String schema);
 
+    /**
+     * Deletes each version of each subject permanently, whatever their modes and references are. Later schemas get new ids.
+     *
+     * @return false if the registry had no schema
+     * @throws EngineException if the registry does not answer, or cannot write
+     */
+    boolean deleteAllSchemas();
+
     /** {@return the texts of records with any schema that the registry has had, also while it is down} */
     RecordTexts texts();
 

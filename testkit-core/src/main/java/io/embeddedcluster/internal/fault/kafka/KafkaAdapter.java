@@ -124,7 +124,7 @@ final class KafkaAdapter extends SystemAdapter {
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
         }
         if (engine.canHaveRegistry()) {
-            faultTypes.addAll(RegistryRequests.faultTypes());
+            faultTypes.addAll(new RegistryFaultTypes(engine, faults.clients()).all());
         }
         return faultTypes;
     }

@@ -1,19 +1,12 @@
 package io.embeddedcluster.internal.fault.kafka;
 
-import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
-import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECONNECT;
-import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
-
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.SchemaRegistryRequest;
 import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
-import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -43,15 +36,8 @@ final class RegistryRequests extends RequestInjector<SchemaRegistryRequestFaults
         return Optional.ofNullable(ROLES.get(api));
     }
 
-    /** {@return the faults that only a registry has} */
-    static List<FaultType> faultTypes() {
-        return List.of(refusal(503, 4, "Service Unavailable"), refusal(429, 5, "Too Many Requests"));
-    }
-
-    private static FaultType refusal(int status, int rank, String words) {
-        return FaultType.before("answer-" + status, rank, "{node} answered " + status + " " + words, ROLES::containsKey)
-                .decides(new Verdict.AnswerWithError(Integer.toString(status)))
-                .with(LEAVES_NO_TRACE, NEEDS_NO_RECONNECT, SPARES_INPUT);
+    static boolean isOfRegistry(String api) {
+        return ROLES.containsKey(api);
     }
 
     @Override

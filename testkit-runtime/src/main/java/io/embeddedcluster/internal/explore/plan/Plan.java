@@ -192,7 +192,7 @@ public record Plan(List<Case> cases, List<Case> further) {
 
     private static Ranked single(Moment moment, Option faultType, int call, String position) {
         int rank = faultType.rank()
-                + (moment.role() == RequestRole.READS || moment.role() == RequestRole.BETWEEN_CALLS ? RANK_OF_READS : 0)
+                + (isPlainRead(moment, faultType) || moment.role() == RequestRole.BETWEEN_CALLS ? RANK_OF_READS : 0)
                 + (position.equals(Case.OTHER) && !moment.unusualCalls().contains(call) ? RANK_OF_USUAL_CALL : 0)
                 + rankOf(faultType, call, position);
         return new Ranked(
@@ -207,9 +207,13 @@ public record Plan(List<Case> cases, List<Case> further) {
             return !faultType.name().equals("outage") && !moment.name().startsWith(FaultType.START);
         }
         if (faultType.lastsLong()) {
-            return !position.equals("middle") || moment.role() == RequestRole.READS;
+            return !position.equals("middle") || isPlainRead(moment, faultType);
         }
         return position.equals(Case.OTHER);
+    }
+
+    private static boolean isPlainRead(Moment moment, Option faultType) {
+        return moment.role() == RequestRole.READS && !faultType.traits().contains(FaultType.Trait.SUITS_COLD_CACHE);
     }
 
     private static int rankOf(Option faultType, int call, String position) {

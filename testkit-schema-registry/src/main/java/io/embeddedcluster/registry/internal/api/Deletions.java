@@ -51,6 +51,14 @@ record Deletions(Subjects subjects, Settings settings) {
         return Outcome.after(changes(call.subject(), List.of(version)), version.number());
     }
 
+    Outcome deleteAll() {
+        List<Change> removals = subjects.names()
+                .flatMap(subject -> subjects.versions(subject, true).stream())
+                .<Change>map(version -> new Change.Remove(version.subject(), version.number()))
+                .toList();
+        return Outcome.after(removals, removals.size());
+    }
+
     /** The settings of a subject end with its last visible version. */
     private List<Change> changes(String subject, List<Version> versions) {
         settings.requireWritable(subject);

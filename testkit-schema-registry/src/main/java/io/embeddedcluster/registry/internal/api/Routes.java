@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 public final class Routes {
 
     private final List<Route> routes = new ArrayList<>();
+    private final Deletions deletions;
 
     private record Route(
             String method, List<String> pattern, SchemaRegistryRequest kind, Function<Call, Outcome> handler) {
@@ -63,7 +64,7 @@ public final class Routes {
         add("POST subjects/:subject", LOOK_UP, registrations::lookUp);
         add("POST compatibility/subjects/:subject/versions", CHECK_COMPATIBILITY, registrations::checkSubject);
         add("POST compatibility/subjects/:subject/versions/:version", CHECK_COMPATIBILITY, registrations::checkVersion);
-        Deletions deletions = new Deletions(subjects, settings);
+        deletions = new Deletions(subjects, settings);
         add("DELETE subjects/:subject", DELETE_SCHEMA, deletions::deleteSubject);
         add("DELETE subjects/:subject/versions/:version", DELETE_SCHEMA, deletions::deleteVersion);
         for (String owner : List.of("", "/:subject")) {
@@ -99,6 +100,11 @@ public final class Routes {
     private void add(String route, SchemaRegistryRequest kind, Function<Call, Outcome> handler) {
         List<String> words = List.of(route.split("[ /]", -1));
         routes.add(new Route(words.get(0), words.subList(1, words.size()), kind, handler));
+    }
+
+    /** {@return a call that deletes all versions permanently, and answers with their number} No client has this route. */
+    public Call deleteAll(Request request) {
+        return new Call(request, DELETE_SCHEMA, Map.of(), call -> deletions.deleteAll());
     }
 
     /** {@return the request with its route} Throws a {@link RegistryException} that names the request if no route fits. */

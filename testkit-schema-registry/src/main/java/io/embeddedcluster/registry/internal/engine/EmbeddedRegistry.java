@@ -14,8 +14,10 @@ import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.registry.internal.api.Call;
 import io.embeddedcluster.registry.internal.api.Request;
 import io.embeddedcluster.registry.internal.api.Response;
+import io.embeddedcluster.registry.internal.api.Routes;
 import io.embeddedcluster.registry.internal.node.RegistryConfig;
 import io.embeddedcluster.registry.internal.node.RegistryNode;
 import io.embeddedcluster.registry.internal.store.Content;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** The node of a registry, for the handle of the test. */
@@ -83,10 +86,21 @@ final class EmbeddedRegistry implements Registry {
                 .getAsInt();
     }
 
+    @Override
+    public boolean deleteAllSchemas() {
+        return ask(new Request("DELETE", List.of("subjects"), Map.of(), ""), Routes::deleteAll)
+                        .getAsInt()
+                > 0;
+    }
+
     private JsonElement ask(Request request) {
+        return ask(request, Routes::match);
+    }
+
+    private JsonElement ask(Request request, BiFunction<Routes, Request, Call> route) {
         CompletableFuture<Response> answer = new CompletableFuture<>();
         String what = slot.name() + " has answered " + request;
-        if (!Polling.await(what, ANSWER_LIMIT, () -> handOver(request, answer))
+        if (!Polling.await(what, ANSWER_LIMIT, () -> handOver(request, route, answer))
                 || !Polling.awaitAny(what, ANSWER_LIMIT, answer)) {
             throw new EngineException("waited " + DurationText.of(ANSWER_LIMIT) + " until " + what + ", in vain");
         }
@@ -101,12 +115,13 @@ final class EmbeddedRegistry implements Registry {
     }
 
     /** {@return false while the node works on another request} */
-    private boolean handOver(Request request, CompletableFuture<Response> answer) {
+    private boolean handOver(
+            Request request, BiFunction<Routes, Request, Call> route, CompletableFuture<Response> answer) {
         if (!slot.isRunning() || slot.isPaused()) {
             throw new IllegalStateException(slot.name() + " is " + (slot.isRunning() ? "paused" : "down"));
         }
         return slot.ask("take " + request, node -> {
-                    node.serve(node.match(request), answer::complete);
+                    node.serve(route.apply(node.routes(), request), answer::complete);
                     return true;
                 })
                 .isPresent();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.registry.internal.node;
 
+import io.embeddedcluster.fault.SchemaRegistryRequest;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.engine.kafka.Registry;
@@ -84,7 +85,7 @@ final class RegistryConnection implements StreamHandler {
             if (!config.admits(head.header("authorization"))) {
                 throw new RegistryException(Code.UNAUTHORIZED, "Unauthorized");
             }
-            new Arrival(head, node.match(complete.decode(head))).begin();
+            new Arrival(head, node.routes().match(complete.decode(head))).begin();
         } catch (RegistryException refusal) {
             finish(head, Response.of(refusal));
         }
@@ -171,7 +172,14 @@ final class RegistryConnection implements StreamHandler {
 
         @Override
         protected void pass() {
-            node.serve(call, response -> new Departure(head, response).release(atEdge));
+            node.serve(
+                    call,
+                    response ->
+                            new Departure(head, response).release(isUnknownId(response) ? atEdge.inVain() : atEdge));
+        }
+
+        private boolean isUnknownId(Response response) {
+            return call.kind() == SchemaRegistryRequest.GET_SCHEMA && response.status() == NOT_FOUND;
         }
 
         @Override

@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.registry.internal.api.Call;
 import io.embeddedcluster.registry.internal.api.Outcome;
-import io.embeddedcluster.registry.internal.api.Request;
 import io.embeddedcluster.registry.internal.api.Response;
 import io.embeddedcluster.registry.internal.api.Routes;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
@@ -68,9 +67,9 @@ public final class RegistryNode implements NodeProgram {
         done.run();
     }
 
-    /** As {@link Routes#match}. */
-    public Call match(Request request) {
-        return routes.match(request);
+    /** {@return the routes, which work on the memory of this run} */
+    public Routes routes() {
+        return routes;
     }
 
     /** Serves a request, and gives exactly one answer. */

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Moments;
@@ -14,11 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the places for a second fault in a run with one fault: the error paths of the application, and its reconnects. Threading: any thread. */
+/** Finds the places for a second fault in a run with one fault: the error paths of the application, its reconnects, and the reads that fill its caches again. Threading: any thread. */
 public final class LaterMoments implements Moments.Listener, AutoCloseable {
 
     private static final int MOST_NAMES = 2_000;
@@ -27,7 +29,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     /**
      * A fault that could have come after the first fault.
      *
-     * @param isOnErrorPath whether no run without faults has the moment
+     * @param isOnErrorPath whether no run without faults has the moment, or whether only a restart has led to this call
      */
     public record SecondFault(ArmedFault.Aim aim, boolean isOnErrorPath, boolean needsSkippedTime)
             implements Serializable {}
@@ -43,6 +45,10 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     private final Map<Place, Integer> counts = new HashMap<>();
     private final Map<FaultType.Side, Integer> countsOfAim = new EnumMap<>(FaultType.Side.class);
     private final Map<Place, Call> later = new LinkedHashMap<>();
+
+    /** The first of each usual read after a fault that can have emptied the caches of the application. */
+    private final Map<Place, Call> rereads = new LinkedHashMap<>();
+
     private Optional<SecondFault> again = Optional.empty();
     private Optional<SecondFault> kill = Optional.empty();
     private Runnable removal = () -> {};
@@ -116,19 +122,31 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
 
     private void note(Place place, Occurrence occurrence) {
         int number = counts.merge(place, 1, Integer::sum);
-        if (first.hit().isPresent()
-                && later.size() < MOST_PLACES
-                && (!occurrence.isWork() || !isUsual.test(place.moment(), occurrence))) {
-            later.putIfAbsent(place, new Call(occurrence, number));
+        if (first.hit().isEmpty()) {
+            return;
+        }
+        if (!occurrence.isWork() || !isUsual.test(place.moment(), occurrence)) {
+            keepFirst(later, place, new Call(occurrence, number));
+        } else if (occurrence.role() == RequestRole.READS && first.hit().get().strikesApplication()) {
+            keepFirst(rereads, place, new Call(occurrence, number));
+        }
+    }
+
+    private static void keepFirst(Map<Place, Call> places, Place place, Call call) {
+        if (places.size() < MOST_PLACES) {
+            places.putIfAbsent(place, call);
         }
     }
 
     /** {@return the faults at the first call of each later moment, and after the end of the first fault, a kill and this fault once more} The clusters must still run. */
     public List<SecondFault> secondFaults() {
         Map<Place, Call> places;
+        Set<Place> usual;
         List<SecondFault> faults = new ArrayList<>();
         synchronized (this) {
             places = new LinkedHashMap<>(later);
+            places.putAll(rereads);
+            usual = Set.copyOf(rereads.keySet());
             kill.ifPresent(faults::add);
             again.ifPresent(faults::add);
         }
@@ -136,6 +154,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             Function<Occurrence, List<MomentCounts.Option>> options = MomentCounts.Option.at(moments);
             places.forEach((place, call) -> options.apply(call.occurrence()).stream()
                     .filter(option -> option.side() == place.side()
+                            && (!usual.contains(place) || option.traits().contains(FaultType.Trait.SUITS_COLD_CACHE))
                             && !option.traits().contains(FaultType.Trait.ONLY_IN_REAL_TIME)
                             // Only the runs without faults show which threads can stand still.
                             && !option.traits().contains(FaultType.Trait.STALLS_THREAD)
