@@ -20,7 +20,7 @@ class CorpusMeasuresTest {
     @ParameterizedTest
     @MethodSource(Corpus.ENTRIES)
     void measurePrintedCodeOnRealServers(Class<?> entry) throws IOException {
-        assumeThat(entry.getPackageName()).doesNotMatch(".*(zookeeper|rabbitmq|jms|rocketmq|zeromq|sql)");
+        assumeThat(entry.getPackageName()).doesNotMatch(".*(registry|zookeeper|rabbitmq|jms|rocketmq|zeromq|sql)");
         Map<String, String> code = Corpus.printedCode(entry);
 
         REAL_ENGINES.forEach(System::setProperty);

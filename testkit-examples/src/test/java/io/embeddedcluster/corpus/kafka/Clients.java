@@ -14,6 +14,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -37,12 +38,18 @@ public final class Clients {
 
     /** {@return a member of the group {@code shipping} that commits by hand, and has not subscribed yet} */
     public static KafkaConsumer<String, String> member(Properties addresses, String... settings) {
+        return member(addresses, new StringDeserializer(), settings);
+    }
+
+    /** {@return the same with another deserializer of values} */
+    public static KafkaConsumer<String, String> member(
+            Properties addresses, Deserializer<String> values, String... settings) {
         return new KafkaConsumer<>(
                 with(
                         with(addresses, "group.id=shipping", "auto.offset.reset=earliest", "enable.auto.commit=false"),
                         settings),
                 new StringDeserializer(),
-                new StringDeserializer());
+                values);
     }
 
     /** {@return a member that reads the topic {@code orders}} */
