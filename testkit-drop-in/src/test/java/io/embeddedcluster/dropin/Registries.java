@@ -40,8 +40,12 @@ final class Registries {
     }
 
     static HttpResponse<String> register(String url, String subject) {
+        return register(url, subject, "{\"schema\":\"\\\"string\\\"\"}");
+    }
+
+    static HttpResponse<String> register(String url, String subject, String body) {
         return send(HttpRequest.newBuilder(URI.create(url + "/subjects/" + subject + "/versions"))
-                .POST(HttpRequest.BodyPublishers.ofString("{\"schema\":\"\\\"string\\\"\"}")));
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     static HttpResponse<String> get(String url) {
