@@ -31,6 +31,8 @@
     <module>activemq.xml</module>
     <module>testkit-rocketmq.xml</module>
     <module>rocketmq.xml</module>
+    <module>testkit-registry.xml</module>
+    <module>apicurio.xml</module>
     <module>testkit-sql.xml</module>
   </modules>
 

@@ -49,6 +49,7 @@ final class FreshJvm {
                     "-Djava.io.tmpdir=" + (peer == Peer.POSTGRES ? folder.path().getParent() : folder.path()),
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                     "-Drocketmq.namesrv.domain=127.0.0.1",
+                    "-D" + Peer.FOLDER + "=" + peers.toAbsolutePath(),
                     "-classpath",
                     classes + File.pathSeparator + Files.readString(peers.resolve("peer-" + peer.classPath() + ".txt")),
                     FreshJvm.class.getName(),

@@ -61,6 +61,7 @@ final class Plot {
             case AMQP -> "RabbitMQ: " + line.title();
             case JMS -> "JMS: " + line.title();
             case ROCKETMQ -> "RocketMQ: " + line.title();
+            case REGISTRY -> "registry: " + line.title();
             case SQL -> "SQL: " + line.title();
         };
     }

@@ -7,6 +7,7 @@ import java.util.Locale;
 
 /** The parts of the README that a run can measure and write alone. Each part has its own date. The short tables come first. */
 enum Table {
+    REGISTRY,
     JMS,
     ROCKETMQ,
     FLOOR,
@@ -46,6 +47,7 @@ enum Table {
         }
         return switch (peer.size().protocol()) {
             case AMQP -> RABBITMQ;
+            case REGISTRY -> REGISTRY;
             case SQL -> SQL;
             case JMS -> JMS;
             case ROCKETMQ -> ROCKETMQ;

@@ -35,10 +35,15 @@ public enum Peer {
     CLASSIC_ALONE("ActiveMQ Classic alone", "activemq", Size.CLASSIC),
     ROCKETMQ("testkit, 1 + 1", "testkit-rocketmq", Size.ROCKETMQ),
     ROCKETMQ_PROCESSES("RocketMQ 5.5 in 2 processes", "rocketmq", Size.ROCKETMQ),
+    REGISTRY("testkit, 1 + 1 and a registry", "testkit-registry", Size.REGISTRY),
+    APICURIO("Apicurio 2.3 in a process", "apicurio", Size.REGISTRY),
     POSTGRES("testkit, 3 + 3 and PostgreSQL", "testkit-sql", Size.DATABASE);
 
     /** The commit of {@link #RELEASE}. */
     public static final String RELEASE_COMMIT = "d65314a3";
+
+    /** The system property with the folder into which the build unpacks the programs of the peers. */
+    public static final String FOLDER = "peers.folder";
 
     /** The protocol of the clients. */
     public enum Protocol {
@@ -48,6 +53,7 @@ public enum Peer {
         AMQP,
         JMS,
         ROCKETMQ,
+        REGISTRY,
         SQL
     }
 
@@ -64,6 +70,7 @@ public enum Peer {
         ARTEMIS(Protocol.JMS),
         CLASSIC(Protocol.JMS),
         ROCKETMQ(Protocol.ROCKETMQ),
+        REGISTRY(Protocol.REGISTRY),
         DATABASE(Protocol.SQL);
 
         private final Protocol protocol;
@@ -138,7 +145,8 @@ public enum Peer {
                 || this == REDIS_PROCESS
                 || this == RABBIT_PROCESSES
                 || this == RABBIT_PROCESS
-                || this == ROCKETMQ_PROCESSES;
+                || this == ROCKETMQ_PROCESSES
+                || this == APICURIO;
     }
 
     /** {@return the number of replicas of each partition} */
@@ -176,6 +184,8 @@ public enum Peer {
             case CLASSIC_ALONE -> ClassicAlone.start();
             case ROCKETMQ -> TestkitRocketMq.start();
             case ROCKETMQ_PROCESSES -> RocketMqProcesses.start();
+            case REGISTRY -> Testkit.startWithRegistry();
+            case APICURIO -> ApicurioProcess.start();
         };
     }
 

@@ -16,6 +16,11 @@ public interface Servers {
         return Map.of("bootstrap.servers", addresses());
     }
 
+    /** {@return the value for the {@code schema.registry.url} of a client} */
+    default String registryUrl() {
+        throw new UnsupportedOperationException("these servers have no schema registry");
+    }
+
     /** Creates a topic as a test of this project does. */
     default void createTopic(String name, int partitions, int replicationFactor) throws Exception {
         try (Admin admin = Admin.create(clientSettings())) {

@@ -22,6 +22,16 @@ record Testkit(Cluster cluster) implements Servers {
                 .start());
     }
 
+    static Servers startWithRegistry() {
+        return new Testkit(
+                Cluster.builder().brokers(1).quorum(1).schemaRegistry(true).start());
+    }
+
+    @Override
+    public String registryUrl() {
+        return cluster.schemaRegistry().url();
+    }
+
     @Override
     public Map<String, Object> clientSettings() {
         Map<String, Object> settings = new HashMap<>();

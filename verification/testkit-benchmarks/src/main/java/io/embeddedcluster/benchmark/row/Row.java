@@ -14,6 +14,7 @@ public enum Row {
     FIRST_CONFIRM,
     FIRST_START,
     FIRST_MESSAGE,
+    FIRST_SCHEMA,
     FLOOR,
     PROGRAM,
     START,
@@ -93,6 +94,9 @@ public enum Row {
             return this == SQL_ROUND_TRIP || this == SQL_RESTORE;
         }
         Size size = peer.size();
+        if (size == Size.REGISTRY) {
+            return this == FIRST_SCHEMA;
+        }
         if (size == Size.ROCKETMQ && this != FLOOR) {
             return this == FIRST_MESSAGE || this == SENDS;
         }
@@ -101,7 +105,7 @@ public enum Row {
             case FLOOR ->
                 List.of(Peer.TESTKIT, Peer.QUORUM, Peer.REDIS_ONE, Peer.ROCKETMQ)
                         .contains(peer);
-            case FIRST_MESSAGE, SENDS, SQL_ROUND_TRIP, SQL_RESTORE, EMBEDDED_KAFKA_SUITE -> false;
+            case FIRST_MESSAGE, FIRST_SCHEMA, SENDS, SQL_ROUND_TRIP, SQL_RESTORE, EMBEDDED_KAFKA_SUITE -> false;
             case FIRST_START -> size.protocol() == Peer.Protocol.JMS;
             case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             // With JMS, these rows would take two minutes to measure the same broker twice.
@@ -181,6 +185,7 @@ public enum Row {
             case FIRST_CONFIRM -> new FirstConfirm();
             case FIRST_START -> new FirstStart();
             case FIRST_MESSAGE -> new FirstMessage();
+            case FIRST_SCHEMA -> new FirstSchema();
             case FLOOR -> new Floor();
             case SENDS -> new Sends();
             case SQL_ROUND_TRIP -> new SqlRoundTrip();

@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.embeddedcluster</groupId>
+    <artifactId>testkit-benchmark-peers</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>pom.xml</relativePath>
+  </parent>
+  <artifactId>peer-testkit-registry</artifactId>
+  <packaging>pom</packaging>
+  <name>peer-testkit-registry</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-schema-registry</artifactId>
+    </dependency>
+  </dependencies>
+</project>
