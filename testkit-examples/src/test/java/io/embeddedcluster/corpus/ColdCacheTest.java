@@ -14,12 +14,13 @@ class ColdCacheTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-                    the first record | outage at the middle GET SCHEMA by shipper
-                    a new version    | outage at the last GET SCHEMA by shipper
-                    a restart        | kill-instance-before at the middle EFFECT shipped by shipper, then outage at a later GET SCHEMA by shipper
+                    the first record | OutageCountsAsPoisonRecord  | outage at the middle GET SCHEMA by shipper
+                    a new version    | OutageCountsAsPoisonRecord  | long-outage at the last GET SCHEMA by shipper
+                    a restart        | FailedLookUpEndsTheConsumer | kill-instance-before at the middle EFFECT shipped by shipper, then outage at a later GET SCHEMA by shipper
                     """)
-    void outageMeetsAColdCache(String unusedCause, String caseName) throws ClassNotFoundException, IOException {
-        Class<?> entry = Class.forName("io.embeddedcluster.corpus.kafka.registry.FailedLookUpEndsTheConsumer");
+    void outageMeetsAColdCache(String unusedCause, String entryName, String caseName)
+            throws ClassNotFoundException, IOException {
+        Class<?> entry = Class.forName("io.embeddedcluster.corpus.kafka.registry." + entryName);
 
         Outcome wrong = Outcome.ofCases(entry, Variant.WRONG, caseName + "|" + caseName.split(", then ", 2)[0]);
 

@@ -206,14 +206,18 @@ public record Plan(List<Case> cases, List<Case> further) {
         if (moment.role() == RequestRole.STARTS) {
             return !faultType.name().equals("outage") && !moment.name().startsWith(FaultType.START);
         }
-        if (faultType.lastsLong()) {
-            return !position.equals("middle") || isPlainRead(moment, faultType);
+        if (faultType.lastsLong() && !suitsColdCache(faultType)) {
+            return !position.equals("middle") || moment.role() == RequestRole.READS;
         }
         return position.equals(Case.OTHER);
     }
 
     private static boolean isPlainRead(Moment moment, Option faultType) {
-        return moment.role() == RequestRole.READS && !faultType.traits().contains(FaultType.Trait.SUITS_COLD_CACHE);
+        return moment.role() == RequestRole.READS && !suitsColdCache(faultType);
+    }
+
+    private static boolean suitsColdCache(Option faultType) {
+        return faultType.traits().contains(FaultType.Trait.SUITS_COLD_CACHE);
     }
 
     private static int rankOf(Option faultType, int call, String position) {
