@@ -1,5 +1,4 @@
 package io.embeddedcluster.internal.explore.explain;
-import java.util.function.Predicate;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -10,6 +9,7 @@ import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.SeenCall;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The mechanisms by which a fault leaves work undone. */
@@ -23,7 +23,8 @@ record UndoneWork(Course course) {
     /** What the servers have done comes first, because the application can only react to it. */
     Optional<Mechanism> mechanism() {
         return Mechanism.first(List.of(
-                this::serverLacksPreparation, this::serverIsEmpty,
+                this::serverLacksPreparation,
+                this::serverIsEmpty,
                 this::serverHasLostWrite,
                 this::serverHasGivenUp,
                 this::messageHasOvertakenCommit,
@@ -46,16 +47,14 @@ record UndoneWork(Course course) {
     }
 
     /** No usual cure brings such data back. */
-private Optional<Mechanism> serverIsEmpty() {
-return Optional.of(Mechanism.afterWay(course)).filter(any -> course.hasHit(hit -> hit.has(FaultType.Trait.LOSES_DATA)));
-}
+    private Optional<Mechanism> serverIsEmpty() {
+        return Optional.of(Mechanism.afterWay(course))
+                .filter(any -> course.hasHit(hit -> hit.has(FaultType.Trait.LOSES_DATA)));
+    }
 
-private Optional<Mechanism> serverHasLostWrite() {
+    private Optional<Mechanism> serverHasLostWrite() {
         return course.finding("lost-(write|message)")
-                .map(story -> Mechanism.told(story)
-                        .curedBy(
-                                Cure.AWAIT_REPLICAS,
-                                hasServers()));
+                .map(story -> Mechanism.told(story).curedBy(Cure.AWAIT_REPLICAS, hasServers()));
     }
 
     private Optional<Mechanism> serverHasGivenUp() {
@@ -126,15 +125,19 @@ private Optional<Mechanism> serverHasLostWrite() {
         Predicate<String> isRefused = write -> course.failed().times().hasNewRefusal(write, course.hit());
         StepsAroundFault around = course.aroundFault();
         return around.markBeforeWork(isRefused.and(this::isLock))
-                .map(lock -> Mechanism.afterWay(course, lock).curedBy(course.hasHit(Hit::strikesApplication) ? Cure.TAKE_OVER : Cure.RECOGNIZE_OWN_WRITE))
-                .or(() -> around.markBeforeWork(isRefused).map(mark -> Mechanism.afterWay(course, mark).curedBy(Cure.MARK_LAST)))
+                .map(lock -> Mechanism.afterWay(course, lock)
+                        .curedBy(course.hasHit(Hit::strikesApplication) ? Cure.TAKE_OVER : Cure.RECOGNIZE_OWN_WRITE))
+                .or(() -> around.markBeforeWork(isRefused)
+                        .map(mark -> Mechanism.afterWay(course, mark).curedBy(Cure.MARK_LAST)))
                 .filter(any -> course.newValue().isEmpty());
     }
 
     /** Unlike a mark, a lock has a second write that releases it. This write is missing too. */
     private boolean isLock(String write) {
         String subject = write.substring(write.indexOf(' ') + 1);
-        return course.failed().askedWorkLeft().stream().anyMatch(work -> !work.equals(write) && work.substring(work.indexOf(' ') + 1).equals(subject));
+        return course.failed().askedWorkLeft().stream()
+                .anyMatch(work -> !work.equals(write)
+                        && work.substring(work.indexOf(' ') + 1).equals(subject));
     }
 
     private Optional<Mechanism> failedCallIsDropped() {

@@ -24,7 +24,9 @@ record EmptyServer(Steps steps, SeenCall hit, long backNanos, long failureNanos)
 
     /** {@return the work that the application has never taken up again} */
     Optional<Difference> stop() {
-        Stream<String> refusals = refusedMoments().map(moment -> "it refuses " + moment + ", because the application still relies on a group, a script or an offset that is gone");
+        Stream<String> refusals = refusedMoments()
+                .map(moment -> "it refuses " + moment
+                        + ", because the application still relies on a group, a script or an offset that is gone");
         return Stream.of(refusals, unreadMessages(), endlessReads())
                 .flatMap(some -> some)
                 .findFirst()
