@@ -157,7 +157,7 @@ class ZeroMqExplorationTest {
                 .isNotEmpty()
                 .allSatisfy(find -> assertThat(find)
                         .asString()
-                        .contains("the SUB socket has not connected again", ".inject(\"silence\");"));
+                        .contains("The SUB socket has not connected again", ".inject(\"silence\");"));
     }
 
     static class DeafTestCase extends Feed {

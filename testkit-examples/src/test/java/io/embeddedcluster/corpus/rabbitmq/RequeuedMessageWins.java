@@ -51,7 +51,7 @@ class RequeuedMessageWins extends Entry {
                 1,
                 instance -> Listener.startWithPrefetch(instance, (channel, tag, change) -> {
                     try {
-                        String[] fields = change.split(", ");
+                        String[] fields = change.split(", ", 3);
                         store(instance.properties(), fields[0], fields[1], Integer.parseInt(fields[2]));
                         channel.basicAck(tag, false);
                     } catch (SQLException failed) {

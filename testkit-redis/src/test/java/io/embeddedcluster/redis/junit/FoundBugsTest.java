@@ -109,7 +109,8 @@ class FoundBugsTest {
 
     @Test
     void lockThatRefusesItsOnlyClientIsAViolation() {
-        assertThat(explore(LockTestCase.class)).contains(" 1 with a bug, ", "had already made SET of key lock", "#an-own-write-looks-foreign");
+        assertThat(explore(LockTestCase.class))
+                .contains(" 1 with a bug, ", "had already made SET of key lock", "#an-own-write-looks-foreign");
     }
 
     static class LockTestCase extends Shop {

@@ -37,9 +37,7 @@ final class Headline {
                                 difference -> quotedValues(difference.words()).isEmpty()))
                 .or(() -> differences.stream().findFirst().filter(any -> workLeft.isEmpty()))
                 .map(Difference::words)
-                .or(() -> workLeft.stream()
-                        .findFirst()
-                        .map(work -> work + " came less often than without faults"))
+                .or(() -> workLeft.stream().findFirst().map(work -> work + " came less often than without faults"))
                 .orElse("the test has got a wrong result, in data that the testkit cannot see");
     }
 

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.explain;
-import io.embeddedcluster.internal.explore.judge.FindKind;
 
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -51,11 +51,13 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
     }
 
     /** The work for such a message can be in memory, so that the run seems to lack no work. */
-private static Optional<Mechanism> lostDelivery(Course course) {
-return course.finding("lost-delivery").filter(any -> course.kind() == FindKind.LOST || course.kind() == FindKind.WRONG).map(story -> told(story).curedBy(Cure.CONFIRM_LAST));
-}
+    private static Optional<Mechanism> lostDelivery(Course course) {
+        return course.finding("lost-delivery")
+                .filter(any -> course.kind() == FindKind.LOST || course.kind() == FindKind.WRONG)
+                .map(story -> told(story).curedBy(Cure.CONFIRM_LAST));
+    }
 
-private static Mechanism ofHalfDone(Course course) {
+    private static Mechanism ofHalfDone(Course course) {
         StepsAroundFault around = course.aroundFault();
         return told(Stream.concat(
                                 around.stepInOpenTransaction().or(around::story).stream(),

@@ -17,7 +17,11 @@ public record MessageTrail(String place, String lane, String value, List<Stop> s
 
     private static final int MOST_MESSAGES = 200;
 
-    /** @param micros on the clock of the world */
+    /**
+     * One stage that the message has reached.
+     *
+     * @param micros on the clock of the world
+     */
     public record Stop(Stage stage, long micros) implements Serializable {
 
         /** {@return whether a consumer gets the message} */

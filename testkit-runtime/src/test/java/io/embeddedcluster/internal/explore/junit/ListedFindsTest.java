@@ -8,21 +8,21 @@ import org.junit.jupiter.api.Test;
 class ListedFindsTest {
 
     private static final String CLASS = "[engine:junit-jupiter]/[class:shop.ShopTest]";
-    private static final AssertionError FIND = new AssertionError(
-            "LOST  Table orders lacks it.\n  Fault  An outage.\n  Test   it timed out.\n  Page   file:///page.html");
 
     private final ListedFinds finds = new ListedFinds();
 
     @Test
     void mavenGetsOneLineAndOtherToolsTheWholeFind() {
-        assertThat(finds.forJunit(FIND, CLASS + "/[method:buys()]")).isSameAs(FIND);
+        AssertionError find = new AssertionError(
+                "LOST  Table orders lacks it.\n  Fault  An outage.\n  Test   it timed out.\n  Page   file:///page.html");
+        assertThat(finds.forJunit(find, CLASS + "/[method:buys()]")).isSameAs(find);
 
         finds.addClassesOfMaven(List.of(CLASS));
 
-        assertThat(finds.forJunit(FIND, CLASS + "/[method:buys()]"))
+        assertThat(finds.forJunit(find, CLASS + "/[method:buys()]"))
                 .hasMessage("LOST  Table orders lacks it. The whole find stands above, and in file:///page.html");
-        assertThat(finds.forJunit(FIND, "[engine:junit-jupiter]/[class:shop.OtherTest]/[method:buys()]"))
-                .isSameAs(FIND);
+        assertThat(finds.forJunit(find, "[engine:junit-jupiter]/[class:shop.OtherTest]/[method:buys()]"))
+                .isSameAs(find);
     }
 
     @Test
