@@ -159,7 +159,8 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.source",
                         "..internal.application")
                 .or(belongToAnyOf(Polling.class, Wakeups.class, World.class, TrustedCertificate.class))
-                .or(simpleName("Deadline"));
+                .or(simpleName("Deadline"))
+                .or(simpleName("CurePage"));
     }
 
     @Test

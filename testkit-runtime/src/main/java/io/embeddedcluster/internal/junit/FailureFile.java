@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.junit.platform.ReportFolder;
 import io.embeddedcluster.internal.report.FileName;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.report.Report;
 import io.embeddedcluster.internal.report.Timeline;
+import io.embeddedcluster.internal.source.ReportFolder;
 import java.io.FileOutputStream;
 import java.io.FileWriter;
 import java.io.IOException;

@@ -1,12 +1,8 @@
 package io.embeddedcluster.internal.explore.explain;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Objects;
+import java.util.Optional;
 
-/** The usual corrections. A {@link Mechanism} chooses a cure. Each cure has a section in {@code docs/mistakes.md}, which the jar carries as HTML. */
+/** The usual corrections. A {@link Mechanism} chooses a cure. Each cure has a section in the {@link CurePage}. */
 enum Cure {
     IGNORE_SECOND_DELIVERY("Make the second delivery change nothing", "a-record-appears-twice"),
     IGNORE_REPEATED_WRITE("Give the write an id, so that a repeat changes nothing", "a-write-is-done-twice"),
@@ -43,8 +39,6 @@ enum Cure {
             "Store all work of the call in one transaction, and send its messages from an outbox",
             "a-call-is-half-done");
 
-    private static final String PAGE = "mistakes.html";
-
     private final String advice;
     private final String section;
 
@@ -53,13 +47,8 @@ enum Cure {
         this.section = section;
     }
 
-    /** Copies the page of the cures into a folder. Returns the advice, with the address of its section if the page could be written. */
-    String withLinkInto(Path folder) {
-        try (InputStream page = Objects.requireNonNull(Cure.class.getResourceAsStream(PAGE), PAGE)) {
-            Path copy = Files.write(Files.createDirectories(folder).resolve(PAGE), page.readAllBytes());
-            return advice + ": " + copy.toUri() + "#" + section;
-        } catch (IOException unwritable) {
-            return advice + ".";
-        }
+    /** {@return the advice, with the address of its section if the page exists} */
+    String text(Optional<String> page) {
+        return advice + page.map(address -> ": " + address + "#" + section).orElse(".");
     }
 }

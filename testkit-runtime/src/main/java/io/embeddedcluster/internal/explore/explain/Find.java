@@ -11,9 +11,9 @@ import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.run.Coverage;
 import io.embeddedcluster.internal.explore.run.FailedRun;
 import io.embeddedcluster.internal.explore.run.FailureText;
-import io.embeddedcluster.internal.junit.platform.ReportFolder;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.source.CallLine;
+import io.embeddedcluster.internal.source.ReportFolder;
 import io.embeddedcluster.internal.source.TestStack;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +56,9 @@ public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warn
         mechanism.text().ifPresent(text -> facts.add("  Then   " + text));
         warning.ifPresent(text -> facts.add("  Log    " + text));
         facts.add("  Test   " + place() + failureOfTest(result));
-        mechanism.cure().ifPresent(cure -> facts.add("  Cure   " + cure.withLinkInto(ReportFolder.ofTests())));
+        mechanism
+                .cure()
+                .ifPresent(cure -> facts.add("  Cure   " + cure.text(CurePage.copyInto(ReportFolder.ofTests()))));
         AssertionError report = new FindError(
                 run.log().withClientNames(String.join("\n", facts))
                         + "\n  Again  " + repetition().strip().replaceAll("\n+", "\n         ")

@@ -17,7 +17,7 @@ class CurePageTest {
     @Test
     void eachCureLinksToItsOwnSectionOfAPageInTheUsersProject(@TempDir Path reports) throws IOException {
         List<URI> links = Stream.of(Cure.values())
-                .map(cure -> URI.create(cure.withLinkInto(reports).replaceFirst(".*: ", "")))
+                .map(cure -> URI.create(cure.text(CurePage.copyInto(reports)).replaceFirst(".*: ", "")))
                 .toList();
 
         Path page = reports.resolve("mistakes.html");

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.explore.summary.overview;
 
 import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.explore.summary.SummaryFile;
-import io.embeddedcluster.internal.junit.platform.ReportFolder;
+import io.embeddedcluster.internal.source.ReportFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

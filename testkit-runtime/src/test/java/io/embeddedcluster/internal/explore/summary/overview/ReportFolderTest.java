@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.explore.summary.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.explore.run.worker.WorkerProperties;
-import io.embeddedcluster.internal.junit.platform.ReportFolder;
+import io.embeddedcluster.internal.source.ReportFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.junit.platform;
+package io.embeddedcluster.internal.source;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
