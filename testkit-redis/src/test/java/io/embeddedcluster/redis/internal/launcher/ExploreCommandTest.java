@@ -269,7 +269,7 @@ class ExploreCommandTest {
     @Test
     void failedCheckOfEffectsIsTheFailureOfTheCommand() throws Exception {
         assertThat(explore("INCR count", "reports", "--except", "close").output())
-                .contains("  \"coat\" was shipped twice", "\n  Test   failed in a check of the testkit.");
+                .contains("DOUBLED  List shipped has \"coat\" twice", "\n  Test   failed in a check of the testkit.");
     }
 
     /** A test that keeps a connection to a server of its developer, and has a database in a file. */
