@@ -48,9 +48,9 @@ class RebalanceDuringProcessingTest {
     @FailsAsDocumented
     void whoJustGoesOnShipsTwice(
             Cluster cluster,
-            @ClientConfig({"group.id=careless", "client.id=slow", "max.poll.interval.ms=500"})
+            @ClientConfig({"group.id=shipping-service", "client.id=shipper-1", "max.poll.interval.ms=500"})
                     KafkaConsumer<String, String> slow,
-            @ClientConfig({"group.id=careless", "client.id=successor"}) KafkaConsumer<String, String> successor) {
+            @ClientConfig({"group.id=shipping-service", "client.id=shipper-2"}) KafkaConsumer<String, String> successor) {
         rebalanceDuringWork(slow, successor, order -> shipped.add(order.value()));
 
         assertThat(shipped).as("shipped orders").containsExactlyElementsOf(placedOrders(cluster));

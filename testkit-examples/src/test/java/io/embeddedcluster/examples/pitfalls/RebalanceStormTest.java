@@ -29,10 +29,10 @@ class RebalanceStormTest {
     @FailsAsDocumented
     void aNamelessInstanceStopsTheOthersTwice(
             Cluster cluster,
-            @ClientConfig({"group.id=nameless", "client.id=other", HEARTBEATS}) KafkaConsumer<String, String> other,
-            @ClientConfig({"group.id=nameless", "client.id=old-version", HEARTBEATS})
+            @ClientConfig({"group.id=order-service", "client.id=instance-1", HEARTBEATS}) KafkaConsumer<String, String> other,
+            @ClientConfig({"group.id=order-service", "client.id=old-version", HEARTBEATS})
                     KafkaConsumer<String, String> oldVersion,
-            @ClientConfig({"group.id=nameless", "client.id=new-version", HEARTBEATS})
+            @ClientConfig({"group.id=order-service", "client.id=new-version", HEARTBEATS})
                     KafkaConsumer<String, String> newVersion) {
         assertThat(rebalancesOfARestart(cluster, other, oldVersion, newVersion))
                 .as("rebalances while one instance restarts")
