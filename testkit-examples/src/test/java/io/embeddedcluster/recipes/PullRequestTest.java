@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 class PullRequestTest {
 
     @ChaosTest(
-            runs = 2,
             seed = 42,
             faults = {KILL_LEADER, LOSE_ANSWERS})
     void eachOrderIsStoredOnce(

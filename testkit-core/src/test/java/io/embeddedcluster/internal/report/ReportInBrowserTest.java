@@ -111,15 +111,18 @@ class ReportInBrowserTest {
     }
 
     private void openExploration() throws IOException {
-        Album album = new Album(Picture.withoutFaults("a test", new LostOrder(false)));
-        album.add("lose-answer 2", Picture.ofCase("lose-answer 2", new LostOrder(true), "too few", 0), false, true);
-        album.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), "", 0), true, false);
-        List<Grid.Case> cases = List.of(
+        openExploration(List.of(
                 planned("lose-answer", 1, "PASSED", "passed"),
                 planned("lose-answer", 2, "DEADLINE", "still undone"),
                 planned("close-after", 1, "UNKNOWN", "the test passed before the fault was over"),
                 planned("outage", 1, "NOT_TRIED", "not tried"),
-                planned("restart-server", 1, "SPARED", "left out"));
+                planned("restart-server", 1, "SPARED", "left out")));
+    }
+
+    private void openExploration(List<Grid.Case> cases) throws IOException {
+        Album album = new Album(Picture.withoutFaults("a test", new LostOrder(false)));
+        album.add("lose-answer 2", Picture.ofCase("lose-answer 2", new LostOrder(true), "too few", 0), false, true);
+        album.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), "", 0), true, false);
         Path page = PAGE.resolveSibling("explored.html");
         try (OutputStream out = Files.newOutputStream(page)) {
             new Grid("a test", "", "Result: 1 find.", List.of("Not tried at all: kills."), cases).write(album, out);
@@ -214,6 +217,27 @@ class ReportInBrowserTest {
                         browser.ask(
                                 "[...document.querySelector('.stored').rows].map(row => [...row.cells].map(cell => cell.textContent).join('|'))"))
                 .isEqualTo("This run|Without faults,—|order-1,order-10|order-10");
+    }
+
+    @Test
+    void findShowsTheWordsOfTheConsoleAndLinksToThePageOfCuresBesideIt() throws IOException {
+        String facts = "REORDERED  Key a has 2 before 1.\n  Fault  A reset.\n  Then   It came again.\n  Log    WARN no answer\n  Cure   Keep the order";
+        openFind(facts + ": file:///on/another/machine/mistakes.html#an-older-message-wins");
+
+        assertThat(browser.text("#verdict")).isEqualToIgnoringWhitespace(facts);
+        assertThat(browser.ask("document.querySelector('#verdict a').getAttribute('href')"))
+                .isEqualTo("mistakes.html#an-older-message-wins");
+    }
+
+    @Test
+    void cellIsGreenOnlyIfNoneOfItsCasesIsUntried() throws IOException {
+        openExploration(List.of(
+                planned("lose-answer", 1, "PASSED", "passed"),
+                planned("lose-answer", 2, "NOT_TRIED", "not tried"),
+                planned("outage", 1, "PASSED", "passed")));
+
+        assertThat(browser.ask("[...document.querySelectorAll('.grid .mark')].map(mark => getComputedStyle(mark).backgroundColor !== 'rgba(0, 0, 0, 0)')"))
+                .isEqualTo("false,true");
     }
 
     @Test
