@@ -42,6 +42,7 @@ record FollowedMessage(String source, MessageTrail trail, MessageTrail usual, lo
         Optional<FollowedMessage> named = all.stream()
                 .filter(message ->
                         !Words.common(message.trail.value(), quotedValues).isEmpty())
+                .filter(message -> !message.onlyResemblesOneOf(usual, quotedValues))
                 .min(Comparator.comparingLong(message -> -message.likeness(quotedValues, all)))
                 .filter(best -> best.likeness(quotedValues, all) > 0);
         return named.or(() -> all.stream()
@@ -54,6 +55,14 @@ record FollowedMessage(String source, MessageTrail trail, MessageTrail usual, lo
     private static String source(FailedTest failed, MessageTrail trail) {
         return (failed.run().state().places().containsKey("topic " + trail.place()) ? "topic " : "queue ")
                 + trail.place();
+    }
+
+    /** The harm can be about a message that this run has never sent. Its source then has only other messages, which share some words with it. */
+    private boolean onlyResemblesOneOf(List<MessageTrail> usualTrails, String values) {
+        int commonCount = Words.common(trail.value(), values).size();
+        return usualTrails.stream()
+                .anyMatch(other -> other.place().equals(trail.place())
+                        && Words.common(other.value(), values).size() > commonCount);
     }
 
     /** A word that each message of the source has, such as the name of a field, says nothing. */

@@ -38,7 +38,7 @@ final class Headline {
                 .or(() -> differences.stream().findFirst().filter(any -> workLeft.isEmpty()))
                 .map(Difference::words)
                 .or(() -> workLeft.stream().findFirst().map(work -> work + " came less often than without faults"))
-                .orElse("the test has got a wrong result, in data that the testkit cannot see");
+                .orElse("the result of the test is missing or wrong, in data that the testkit cannot see");
     }
 
     private static boolean isOf(FindKind kind, Difference difference) {

@@ -2,11 +2,16 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.engine.Causes;
 import io.embeddedcluster.world.ClusterStateException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Puts a failure into words. */
 public final class FailureText {
     private static final int MOST_CHARS = 300;
+
+    /** If Awaitility's time runs out during an evaluation, the last failed assertion stands only in the text, after these words. */
+    private static final Pattern LAMBDA_OF_WAIT =
+            Pattern.compile("^\\S+: Assertion condition defined as a (Lambda expression in )?\\S+\\s+");
 
     private FailureText() {}
 
@@ -23,11 +28,10 @@ public final class FailureText {
         Throwable told = !(exception instanceof AssertionError) && exception.getCause() instanceof AssertionError wrong
                 ? wrong
                 : exception;
-        String line = (told instanceof AssertionError
-                        ? words(told)
-                        : words(told).lines().findFirst().orElse(""))
-                .replaceAll("\\s+", " ");
-        return shortened(line);
+        String assertion = LAMBDA_OF_WAIT.matcher(words(told)).replaceFirst("");
+        boolean isAssertion = told instanceof AssertionError || !assertion.equals(words(told));
+        String text = isAssertion ? assertion : words(told).lines().findFirst().orElse("");
+        return shortened(text.replaceAll("\\s+", " "));
     }
 
     /** {@return a line without its middle, if it is long} An assertion about a long list names the missing elements at its end. */

@@ -17,4 +17,13 @@ class FailureTextTest {
                 .endsWith("but could not find: order-7")
                 .hasSizeLessThan(400);
     }
+
+    @Test
+    void waitWithoutACauseGivesItsAssertion() {
+        RuntimeException timeout = new RuntimeException(
+                "Assertion condition defined as a Lambda expression in shop.ShopTest \nExpecting actual:\n  []\nto contain:\n  [1] within 30 seconds.");
+
+        assertThat(FailureText.consequence(timeout))
+                .isEqualTo("Expecting actual: [] to contain: [1] within 30 seconds.");
+    }
 }
