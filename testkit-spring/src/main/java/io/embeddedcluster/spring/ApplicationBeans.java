@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -56,6 +57,13 @@ final class ApplicationBeans {
 
     Stream<String> namesOf(Class<?> type) {
         return Stream.of(factory().getBeanNamesForType(type, true, false)).map(BeanFactoryUtils::transformedBeanName);
+    }
+
+    /** {@return the beans of these names that exist, without their proxies} */
+    Stream<Object> singletons(Stream<String> names) {
+        return names.flatMap(name -> Stream.ofNullable(factory().getSingleton(name)))
+                .filter(bean -> !(bean instanceof ScopedObject))
+                .map(AopTestUtils::getUltimateTargetObject);
     }
 
     /** {@return whether the test has written the class of a bean, or the method that makes the bean} */

@@ -18,6 +18,11 @@ final class ApplicationOfTest implements TestExecutionListener {
         new SpringApplication(test).enter();
     }
 
+    @Override
+    public void afterTestMethod(TestContext test) {
+        Replacement.closeAfter(test);
+    }
+
     /** Unless a worker keeps the servers, the next run of an exploration needs another context. */
     @Override
     public void afterTestClass(TestContext test) {

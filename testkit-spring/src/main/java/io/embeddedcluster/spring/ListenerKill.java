@@ -55,8 +55,12 @@ final class ListenerKill {
     }
 
     private static void callInterrupted(String method, Stream<Object> clients) {
-        List<Thread> callers = clients.map(client -> start(() -> ReflectionTestUtils.invokeMethod(client, method)))
-                .toList();
+        runInterrupted(clients.map(client -> () -> ReflectionTestUtils.invokeMethod(client, method)));
+    }
+
+    /** Runs each task on a thread of its own, and ends each of its waits at once. */
+    static void runInterrupted(Stream<Runnable> tasks) {
+        List<Thread> callers = tasks.map(ListenerKill::start).toList();
         interruptUntilEnded(callers, callers);
     }
 

@@ -58,19 +58,27 @@ final class Replica {
 
     /** {@return a function that closes the second context} */
     Runnable start(TestContext test) {
-        ApplicationBeans second = new ApplicationBeans(load(configurationOf(test)), first.testClass());
+        ApplicationBeans second =
+                load(test, new ReplicaCustomizer(first, "second-", beans -> firstMemory = held.memoryIn(beans)));
         return () -> {
             ConfigurableApplicationContext context = second.context();
             try (context) {
-                requireSameSubscriptions(second);
+                requireSubscriptions(subscriptionsOf(first), second);
                 OrderlyStop.listenersOf(second).forEach(Lifecycle::stop);
                 requireSameMemory(second);
             }
         };
     }
 
+    /** Starts a further context with the configuration of a test. */
+    static ApplicationBeans load(TestContext test, ReplicaCustomizer surroundings) {
+        Thread.currentThread()
+                .setContextClassLoader(surroundings.first().context().getClassLoader());
+        return new ApplicationBeans(load(configurationOf(test, surroundings)), test.getTestClass());
+    }
+
     /** No public method returns the configuration of a test, or copies a configuration of an unknown class. */
-    private MergedContextConfiguration configurationOf(TestContext test) {
+    private static MergedContextConfiguration configurationOf(TestContext test, ReplicaCustomizer surroundings) {
         Field field = Objects.requireNonNull(
                 ReflectionUtils.findField(test.getClass(), null, MergedContextConfiguration.class));
         MergedContextConfiguration original = (MergedContextConfiguration)
@@ -78,7 +86,7 @@ final class Replica {
         Set<ContextCustomizer> customizers = original.getContextCustomizers().stream()
                 .filter(customizer -> customizer.getClass().getName().matches(SELECTING_BEANS))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        customizers.add(new ReplicaCustomizer(first, beans -> firstMemory = held.memoryIn(beans)));
+        customizers.add(surroundings);
         MergedContextConfiguration copy = new SpringObjenesis().newInstance(original.getClass());
         ReflectionUtils.doWithFields(
                 original.getClass(),
@@ -92,8 +100,7 @@ final class Replica {
         return copy;
     }
 
-    private ConfigurableApplicationContext load(MergedContextConfiguration configuration) {
-        Thread.currentThread().setContextClassLoader(first.context().getClassLoader());
+    private static ConfigurableApplicationContext load(MergedContextConfiguration configuration) {
         try {
             return (ConfigurableApplicationContext)
                     ((SmartContextLoader) configuration.getContextLoader()).loadContext(configuration);
@@ -106,16 +113,16 @@ final class Replica {
     }
 
     /** A test can give its groups and queues random names. Both contexts then get each message, which they would not in production. */
-    private void requireSameSubscriptions(ApplicationBeans second) {
+    static void requireSubscriptions(Set<String> ofFirst, ApplicationBeans second) {
         Set<String> further = subscriptionsOf(second);
-        further.removeAll(subscriptionsOf(first));
+        further.removeAll(ofFirst);
         if (!further.isEmpty()) {
             throw new IllegalStateException("only the second replica listens to " + further
                     + " (expected: the same groups, topics and queues in each context of the test)");
         }
     }
 
-    private static Set<String> subscriptionsOf(ApplicationBeans beans) {
+    static Set<String> subscriptionsOf(ApplicationBeans beans) {
         return beans.containers().ofApplication().stream()
                 .filter(Lifecycle::isRunning)
                 .flatMap(container ->

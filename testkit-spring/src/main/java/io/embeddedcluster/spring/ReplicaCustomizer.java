@@ -27,9 +27,11 @@ import org.springframework.test.context.MergedContextConfiguration;
  * Gives a second context the surroundings of the first context: its properties, its servers and databases, and the beans of its test.
  * The second context has no such beans itself. It finds them in the first bean factory, so it neither starts nor closes them.
  *
+ * @param identityPrefix empty if the second context succeeds the first context, and so has its identity
  * @param beforeWork runs when the beans of the second context exist, and have not started
  */
-record ReplicaCustomizer(ApplicationBeans first, Consumer<ConfigurableListableBeanFactory> beforeWork)
+record ReplicaCustomizer(
+        ApplicationBeans first, String identityPrefix, Consumer<ConfigurableListableBeanFactory> beforeWork)
         implements ContextCustomizer {
 
     /** These beans stand for a server, or create, fill or drop its tables. */
@@ -84,7 +86,7 @@ record ReplicaCustomizer(ApplicationBeans first, Consumer<ConfigurableListableBe
                 .forEach(name -> own.put(name, "0"));
         IDENTITIES.stream()
                 .filter(usual::containsProperty)
-                .forEach(name -> own.put(name, "second-" + usual.getProperty(name)));
+                .forEach(name -> own.put(name, identityPrefix + usual.getProperty(name)));
         sources.addFirst(new MapPropertySource(ClusterBeans.NAME_PREFIX + "replica", own));
     }
 

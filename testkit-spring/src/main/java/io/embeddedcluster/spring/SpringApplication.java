@@ -47,6 +47,11 @@ final class SpringApplication extends HostedApplication {
 
     @Override
     public Runnable kill(boolean dropsUnsentRecords) {
+        Replacement.requireFirstContext(test);
+        return killListeners(dropsUnsentRecords);
+    }
+
+    private Runnable killListeners(boolean dropsUnsentRecords) {
         ListenerContainers containers = containers();
         List<Lifecycle> running =
                 containers.ofApplication().stream().filter(Lifecycle::isRunning).toList();
@@ -77,9 +82,21 @@ final class SpringApplication extends HostedApplication {
 
     @Override
     public Runnable stop(Runnable lastWork) {
+        Replacement.requireFirstContext(test);
         OrderlyStop order = new OrderlyStop(beans(), lastWork);
         order.stop();
         return order::startAgain;
+    }
+
+    @Override
+    public boolean canBeReplaced() {
+        return test.getApplicationContext().getParent() == null;
+    }
+
+    @Override
+    public Runnable end(boolean dropsUnsentRecords) {
+        Replacement.requireFirstContext(test);
+        return new Replacement(test, beans()).end(() -> killListeners(dropsUnsentRecords));
     }
 
     @Override
@@ -89,6 +106,7 @@ final class SpringApplication extends HostedApplication {
 
     @Override
     public Runnable startReplica() {
+        Replacement.requireFirstContext(test);
         return new Replica(beans()).start(test);
     }
 

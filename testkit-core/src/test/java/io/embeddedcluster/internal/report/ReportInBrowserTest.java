@@ -221,7 +221,8 @@ class ReportInBrowserTest {
 
     @Test
     void findShowsTheWordsOfTheConsoleAndLinksToThePageOfCuresBesideIt() throws IOException {
-        String facts = "REORDERED  Key a has 2 before 1.\n  Fault  A reset.\n  Then   It came again.\n  Log    WARN no answer\n  Cure   Keep the order";
+        String facts =
+                "REORDERED  Key a has 2 before 1.\n  Fault  A reset.\n  Then   It came again.\n  Log    WARN no answer\n  Cure   Keep the order";
         openFind(facts + ": file:///on/another/machine/mistakes.html#an-older-message-wins");
 
         assertThat(browser.text("#verdict")).isEqualToIgnoringWhitespace(facts);
@@ -236,7 +237,9 @@ class ReportInBrowserTest {
                 planned("lose-answer", 2, "NOT_TRIED", "not tried"),
                 planned("outage", 1, "PASSED", "passed")));
 
-        assertThat(browser.ask("[...document.querySelectorAll('.grid .mark')].map(mark => getComputedStyle(mark).backgroundColor !== 'rgba(0, 0, 0, 0)')"))
+        assertThat(
+                        browser.ask(
+                                "[...document.querySelectorAll('.grid .mark')].map(mark => getComputedStyle(mark).backgroundColor !== 'rgba(0, 0, 0, 0)')"))
                 .isEqualTo("false,true");
     }
 

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.TestConfiguration;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -27,7 +25,7 @@ import org.springframework.transaction.annotation.Transactional;
  * @see <a href="https://github.com/JiRaska/open-bank-oss/pull/1415">JiRaska/open-bank-oss#1415</a>
  */
 @SpringBootTest(
-        classes = {SpringReplicasClaimTheSameRows.Shop.class, SpringReplicasClaimTheSameRows.Choice.class},
+        classes = {SpringReplicasClaimTheSameRows.Shop.class, SharedChoice.class},
         properties = "spring.config.name=shipping")
 @EmbeddedCluster
 class SpringReplicasClaimTheSameRows extends Entry {
@@ -36,16 +34,6 @@ class SpringReplicasClaimTheSameRows extends Entry {
     @EnableScheduling
     @Import({SpringDatabase.class, Shipper.class})
     static class Shop {}
-
-    /** Both replicas share the beans of the test. */
-    @TestConfiguration
-    static class Choice {
-
-        @Bean
-        AtomicBoolean hasMistake() {
-            return new AtomicBoolean();
-        }
-    }
 
     static class Shipper {
         private final JdbcTemplate jdbc;

@@ -50,7 +50,8 @@ class RebalanceDuringProcessingTest {
             Cluster cluster,
             @ClientConfig({"group.id=shipping-service", "client.id=shipper-1", "max.poll.interval.ms=500"})
                     KafkaConsumer<String, String> slow,
-            @ClientConfig({"group.id=shipping-service", "client.id=shipper-2"}) KafkaConsumer<String, String> successor) {
+            @ClientConfig({"group.id=shipping-service", "client.id=shipper-2"})
+                    KafkaConsumer<String, String> successor) {
         rebalanceDuringWork(slow, successor, order -> shipped.add(order.value()));
 
         assertThat(shipped).as("shipped orders").containsExactlyElementsOf(placedOrders(cluster));

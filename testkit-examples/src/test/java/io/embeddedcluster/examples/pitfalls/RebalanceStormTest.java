@@ -29,7 +29,8 @@ class RebalanceStormTest {
     @FailsAsDocumented
     void aNamelessInstanceStopsTheOthersTwice(
             Cluster cluster,
-            @ClientConfig({"group.id=order-service", "client.id=instance-1", HEARTBEATS}) KafkaConsumer<String, String> other,
+            @ClientConfig({"group.id=order-service", "client.id=instance-1", HEARTBEATS})
+                    KafkaConsumer<String, String> other,
             @ClientConfig({"group.id=order-service", "client.id=old-version", HEARTBEATS})
                     KafkaConsumer<String, String> oldVersion,
             @ClientConfig({"group.id=order-service", "client.id=new-version", HEARTBEATS})

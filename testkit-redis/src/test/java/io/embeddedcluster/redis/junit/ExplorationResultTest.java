@@ -155,7 +155,8 @@ class ExplorationResultTest {
     void wrongSettingsAreRefused() {
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.also=readonly"))
                         .get(0))
-                .hasMessageContaining("also: [readonly] (expected: some of [read-only, second-replica, lose-data]");
+                .hasMessageContaining(
+                        "also: [readonly] (expected: some of [read-only, second-replica, lose-data, replace-context]");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0))
                 .hasMessageContaining("fail: always (expected: ");
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b"))

@@ -7,7 +7,7 @@ import java.util.Set;
 
 /**
  * The application that a framework runs for a test in the test's JVM, such as a Spring context. It has no ports of its own, and the test holds
- * its objects. So a kill keeps its memory.
+ * its objects. So a kill keeps its memory, and only {@link #end} loses it.
  *
  * <p>Threading: any thread but an event loop.
  */
@@ -60,6 +60,17 @@ public abstract class HostedApplication {
      * @return a function that starts the parts again, and throws an {@link IllegalStateException} if the run cannot show a bug
      */
     public abstract Runnable stop(Runnable lastWork);
+
+    /** {@return whether {@link #end} can replace the application} */
+    public abstract boolean canBeReplaced();
+
+    /**
+     * Ends the application for good, with its threads and the work in its memory.
+     *
+     * @param dropsUnsentRecords as for {@link #kill}
+     * @return a function that starts a new application and gives it to the test. It throws an {@link IllegalStateException} if the run cannot show a bug
+     */
+    public abstract Runnable end(boolean dropsUnsentRecords);
 
     /** {@return whether a second replica can start, and would find work} */
     public abstract boolean canRunTwice();

@@ -45,7 +45,8 @@ public record FaultType(
     public static final String START = "START";
 
     /** Only some deployments can meet these faults, so a plan has them only if the user asks for them. */
-    public static final List<String> ON_REQUEST = List.of("read-only", "second-replica", "lose-data");
+    public static final List<String> ON_REQUEST =
+            List.of("read-only", "second-replica", "lose-data", "replace-context");
 
     /** When the fault comes. */
     public enum Side {

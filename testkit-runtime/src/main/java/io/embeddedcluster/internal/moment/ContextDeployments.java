@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.engine.Polling;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The faults that a deployment brings to a {@link HostedApplication}: an orderly restart, and a second replica.
+ * The faults that a deployment brings to a {@link HostedApplication}: an orderly restart, a second replica, and a new process after a crash.
  *
  * <p>Threading: created on the thread of the test; then any thread.
  */
@@ -28,6 +29,12 @@ public final class ContextDeployments {
 
     /** The name of the fault that runs the application twice. */
     public static final String SECOND_REPLICA = "second-replica";
+
+    /** The name of the fault after which a new context runs the application. */
+    public static final String REPLACEMENT = "replace-context";
+
+    /** The request before a replacement waits so long. Meanwhile, the application takes more work, and Kafka's consumer commits by itself. */
+    private static final Duration HANG = Duration.ofSeconds(6);
 
     /** A restart holds its moment so long for each of its steps. The usual clients give a call more time. */
     private static final Duration STEP_LIMIT = Duration.ofSeconds(1);
@@ -49,6 +56,7 @@ public final class ContextDeployments {
     private final boolean canRestart;
     private final boolean hasOwnLifecycle;
     private final boolean canRunTwice;
+    private final boolean canBeReplaced;
 
     ContextDeployments(Moments moments, HostedApplication application) {
         this.moments = moments;
@@ -56,12 +64,14 @@ public final class ContextDeployments {
         this.canRestart = application.canRestart();
         this.hasOwnLifecycle = application.hasOwnLifecycle();
         this.canRunTwice = application.canRunTwice();
+        this.canBeReplaced = application.canBeReplaced();
     }
 
-    /** Restarts the application of this thread's test while it has no work. A test that then fails cannot judge {@value #RESTART}. */
-    public static void restartBeforeTest(Moments moments) {
+    /** Restarts or replaces the application of this thread's test while it has no work. A test that then fails cannot judge this fault. */
+    public static void rehearse(String fault, Moments moments) {
         int population = moments.population();
-        Runnable start = HostedApplication.ofThisThread().orElseThrow().stop(() -> {});
+        HostedApplication application = HostedApplication.ofThisThread().orElseThrow();
+        Runnable start = fault.equals(REPLACEMENT) ? application.end(false) : application.stop(() -> {});
         try {
             Polling.awaitOpen("the application is down", DOWNTIME, new CountDownLatch(1));
         } finally {
@@ -79,9 +89,11 @@ public final class ContextDeployments {
                         "a second replica of the application ran while this request was late",
                         writes)
                 .does(this::overtake);
-        return Stream.concat(
+        return Stream.of(
                         restarts(traffic, writes).filter(any -> canRestart),
-                        Stream.of(replica).filter(any -> canRunTwice))
+                        Stream.of(replica).filter(any -> canRunTwice),
+                        replacements(traffic, writes).filter(any -> canBeReplaced))
+                .flatMap(some -> some)
                 .map(faultType -> faultType
                         .onlyAt(any -> moments.applications().isEmpty())
                         .with(
@@ -99,6 +111,27 @@ public final class ContextDeployments {
                         FaultType.before(RESTART, rank, story, api -> traffic.role(api) == RequestRole.DELIVERS),
                         FaultType.before(RESTART, 6, story, writes.and(any -> hasOwnLifecycle)))
                 .map(faultType -> faultType.does(this::restart));
+    }
+
+    private Stream<FaultType> replacements(SystemTraffic traffic, Predicate<String> writes) {
+        String story = "the call hung for " + LongFaults.words(HANG)
+                + "; then the application died with its memory, and started in a new context";
+        return Stream.of(
+                        FaultType.before(REPLACEMENT, 2, story, writes),
+                        FaultType.after(REPLACEMENT, 2, story, api -> traffic.role(api) == RequestRole.CONFIRMS))
+                .map(faultType -> faultType.does(this::replace));
+    }
+
+    private void replace(FaultContext context) {
+        context.sleep(HANG);
+        if (!testWaitsWithin(STEP_LIMIT, context)) {
+            context.reportTarget(false);
+            return;
+        }
+        new ContextFaults(moments, application).crash(context, dropsUnsentRecords -> {
+            context.release();
+            return application.end(dropsUnsentRecords);
+        });
     }
 
     private void restart(FaultContext context) {
@@ -121,14 +154,19 @@ public final class ContextDeployments {
 
     /** In production, no caller reaches an application that has stopped. The test would reach it, so its calls must be over. */
     private boolean awaitWaitingTest(FaultContext context) {
+        CompletableFuture<Boolean> release = releaseWithin(STEP_LIMIT.multipliedBy(2), context);
+        Quiet.await(STEP_LIMIT, System.nanoTime(), moments::sinceProgress, context::isClosed);
+        boolean waits = testWaitsWithin(LIMIT, context);
+        release.cancel(false);
+        return waits;
+    }
+
+    private boolean testWaitsWithin(Duration limit, FaultContext context) {
         List<String> polls = moments.members().stream()
                 .flatMap(member -> member.traffic().clientCalls().polls().stream())
                 .toList();
-        CompletableFuture<Boolean> release = releaseWithin(STEP_LIMIT.multipliedBy(2), context);
-        Quiet.await(STEP_LIMIT, System.nanoTime(), moments::sinceProgress, context::isClosed);
         CompletableFuture<Boolean> waits = new CompletableFuture<>();
-        context.await(LIMIT, () -> OwnWait.isOn(test, polls) && waits.complete(true));
-        release.cancel(false);
+        context.await(limit, () -> OwnWait.isOn(test, polls) && waits.complete(true));
         return waits.isDone();
     }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -57,8 +58,13 @@ record ContextFaults(Moments moments, HostedApplication application) {
     }
 
     private void kill(FaultContext context) {
+        crash(context, application::kill);
+    }
+
+    /** @param end learns whether it may drop unsent records, and returns a function that starts the application again */
+    void crash(FaultContext context, Function<Boolean, Runnable> end) {
         int population = moments.population();
-        Runnable restart = killDuringOutage();
+        Runnable restart = duringOutage(end);
         try {
             if (moments.population() > 0) {
                 Set<String> living = livingClients(context);
@@ -71,12 +77,12 @@ record ContextFaults(Moments moments, HostedApplication application) {
         context.reportTarget(population == 0 || moments.population() > 0);
     }
 
-    private Runnable killDuringOutage() {
+    private Runnable duringOutage(Function<Boolean, Runnable> end) {
         List<Fault> outages = members(NodeCapability.LINK_FAULTS)
                 .map(member -> member.faults().outage())
                 .toList();
         try {
-            return application.kill(!moments.callers().hasOpenSendOfTest());
+            return end.apply(!moments.callers().hasOpenSendOfTest());
         } finally {
             outages.forEach(Fault::close);
         }

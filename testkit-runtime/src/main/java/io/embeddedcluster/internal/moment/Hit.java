@@ -118,7 +118,7 @@ public record Hit(
 
     /** {@return whether the fault ends the application without a shutdown} */
     public boolean killsApplication() {
-        return strikesApplication() && fault.startsWith("kill-");
+        return strikesApplication() && (fault.startsWith("kill-") || fault.equals(ContextDeployments.REPLACEMENT));
     }
 
     private boolean isWrite() {

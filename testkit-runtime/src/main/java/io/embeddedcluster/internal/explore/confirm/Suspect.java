@@ -72,12 +72,19 @@ public final class Suspect {
         return search.bugs().resultOf(report).map(this::end);
     }
 
-    /** Production never starts a stopped bean again. So a restart shows a bug only if the test passes after a restart without work. */
+    /**
+     * Production never starts a stopped bean again, and has no test that keeps the beans of a dead application. So these faults show a bug only if the test
+     * passes after the same fault without work.
+     */
     public Optional<JudgedCase> ifSecondStartIsToBlame() {
-        boolean bearsRestart =
-                report.hits().stream().noneMatch(hit -> hit.fault().equals(ContextDeployments.RESTART))
-                        || execute(Rehearsal.afterRestart(search.baselines())).hasPassed();
-        return bearsRestart ? Optional.empty() : Optional.of(end(SetAside.STARTS_ONLY_ONCE));
+        return ifTestFailsAfter(ContextDeployments.RESTART, SetAside.STARTS_ONLY_ONCE)
+                .or(() -> ifTestFailsAfter(ContextDeployments.REPLACEMENT, SetAside.NEEDS_FIRST_CONTEXT));
+    }
+
+    private Optional<JudgedCase> ifTestFailsAfter(String deployment, SetAside reason) {
+        boolean isBorne = report.hits().stream().noneMatch(hit -> hit.fault().equals(deployment))
+                || execute(Rehearsal.after(deployment, search.baselines())).hasPassed();
+        return isBorne ? Optional.empty() : Optional.of(end(reason));
     }
 
     /** Repeats the case in turns with runs without faults, until chance cannot explain the failures. */

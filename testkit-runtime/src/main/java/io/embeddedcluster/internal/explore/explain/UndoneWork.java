@@ -181,6 +181,9 @@ record UndoneWork(Course course) {
     private Optional<Mechanism> confirmationHasComeFirst() {
         boolean hasInterrupted = course.hasHit(hit ->
                 hit.call().role().isReceipt() || (hit.strikesApplication() && !hit.has(FaultType.Trait.STALLS_THREAD)));
+        // Such a crash comes when the work is done, so the application has lost a result that it kept only in memory.
+        boolean hasLostResult = course.hasHit(hit ->
+                hit.fault().equals(ContextDeployments.REPLACEMENT) && hit.call().role() == RequestRole.CONFIRMS);
         boolean isShutdown = course.hasHit(hit -> hit.fault().equals(ContextDeployments.RESTART));
         return course.message()
                 .filter(message -> message.isFinished()
@@ -189,7 +192,7 @@ record UndoneWork(Course course) {
                 .map(message -> Mechanism.afterWay(course, "the work for this message is missing")
                         .curedBy(
                                 isShutdown ? Cure.STOP_LISTENER_FIRST : Cure.CONFIRM_LAST,
-                                hasInterrupted && hasServers()));
+                                hasInterrupted && !hasLostResult && hasServers()));
     }
 
     /** A link without servers, as of ZeroMQ, stores and confirms nothing. */

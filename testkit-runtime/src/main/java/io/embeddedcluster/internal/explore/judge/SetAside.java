@@ -9,7 +9,8 @@ public enum SetAside implements Result {
     POSTPONED(Category.UNKNOWN, "failed, and the time was over before the confirmation"),
     NOT_IN_REAL_TIME(Category.UNKNOWN, "failed again and again, but not in the run that was to show it"),
     ASSUMES_TIME(Category.UNKNOWN, "the test also fails if only time passes"),
-    STARTS_ONLY_ONCE(Category.UNKNOWN, "the test also fails if its beans stop and start before it");
+    STARTS_ONLY_ONCE(Category.UNKNOWN, "the test also fails if its beans stop and start before it"),
+    NEEDS_FIRST_CONTEXT(Category.UNKNOWN, "the test also fails if its context is replaced before it");
 
     private final Category category;
     private final String words;

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A run without faults that holds the test as if a fault had come. A test that must see a state in between fails in this run. */
@@ -23,7 +24,7 @@ public final class Rehearsal extends HeldRun {
 
     private final Baselines baselines;
     private final Duration leastRest;
-    private boolean restartsFirst;
+    private @Nullable String deployment;
 
     /** Holds the test for the usual rest, but at least for this time. */
     public Rehearsal(Baselines baselines, Duration leastRest) {
@@ -32,10 +33,10 @@ public final class Rehearsal extends HeldRun {
         this.leastRest = leastRest;
     }
 
-    /** {@return a run whose application context stops and starts again before the test method} */
-    public static Rehearsal afterRestart(Baselines baselines) {
+    /** {@return a run whose application context has one of the {@link ContextDeployments} before the test method} */
+    public static Rehearsal after(String deployment, Baselines baselines) {
         Rehearsal run = new Rehearsal(baselines, Duration.ZERO);
-        run.restartsFirst = true;
+        run.deployment = deployment;
         return run;
     }
 
@@ -71,9 +72,8 @@ public final class Rehearsal extends HeldRun {
     @Override
     Execution prepare(Trial trial, RequestCallers callers) {
         JoinedWorld world = trial.world();
-        if (restartsFirst) {
-            prepareOrDismiss(() -> ContextDeployments.restartBeforeTest(world.moments()));
-        }
+        Optional.ofNullable(deployment)
+                .ifPresent(fault -> prepareOrDismiss(() -> ContextDeployments.rehearse(fault, world.moments())));
         Progress progress = Progress.begin(world.moments(), baselines.progressRule());
         Rest rest = new Rest(world.moments(), List.of(), progress);
         HeldTest held = HeldTest.rehearsal(

@@ -99,7 +99,7 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
     /** Brings the data back for the next run, or returns why no run can follow. */
     public Optional<String> restore() {
         if (!application.orElseThrow().isRunning()) {
-            return Optional.of("the test closes its context, as @DirtiesContext does");
+            return Optional.of("the test or a fault closes the context, as @DirtiesContext does");
         }
         if (members.isEmpty()
                 || members.stream().anyMatch(member -> member.engine().isClosed())) {
