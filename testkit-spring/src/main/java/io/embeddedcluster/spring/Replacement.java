@@ -69,9 +69,13 @@ record Replacement(TestContext test, ApplicationBeans first) {
         });
     }
 
-    /** @throws IllegalStateException if a fault has replaced the context of this test, because no further fault reaches the new context */
+    static boolean hasBegun(TestContext test) {
+        return test.hasAttribute(IS_REPLACED);
+    }
+
+    /** @throws IllegalStateException if another fault has replaced the context while this fault waited */
     static void requireFirstContext(TestContext test) {
-        if (test.hasAttribute(IS_REPLACED)) {
+        if (hasBegun(test)) {
             throw new IllegalStateException(
                     "an earlier fault has replaced the context (expected: no further fault of the context in this test)");
         }

@@ -100,6 +100,11 @@ final class SpringApplication extends HostedApplication {
     }
 
     @Override
+    public boolean hasEnded() {
+        return Replacement.hasBegun(test);
+    }
+
+    @Override
     public boolean canRunTwice() {
         return new Replica(beans()).suits();
     }

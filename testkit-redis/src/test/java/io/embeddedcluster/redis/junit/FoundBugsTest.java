@@ -133,7 +133,7 @@ class FoundBugsTest {
     void lossThatDependsOnARaceIsFound() {
         assertThat(explore(RaceTestCase.class))
                 .contains("bug: lose-answer")
-                .containsPattern("The servers had recovered \\d+ s earlier");
+                .containsPattern("The fault had ended \\d+ s earlier");
     }
 
     /** Every second error of the worker costs an order. */

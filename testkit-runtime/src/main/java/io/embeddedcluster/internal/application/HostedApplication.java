@@ -72,6 +72,9 @@ public abstract class HostedApplication {
      */
     public abstract Runnable end(boolean dropsUnsentRecords);
 
+    /** {@return whether {@link #end} has replaced the application in this test} No fault reaches the new application. */
+    public abstract boolean hasEnded();
+
     /** {@return whether a second replica can start, and would find work} */
     public abstract boolean canRunTwice();
 

@@ -95,7 +95,7 @@ public final class ContextDeployments {
                         replacements(traffic, writes).filter(any -> canBeReplaced))
                 .flatMap(some -> some)
                 .map(faultType -> faultType
-                        .onlyAt(any -> moments.applications().isEmpty())
+                        .onlyAt(any -> moments.applications().isEmpty() && !application.hasEnded())
                         .with(
                                 FaultType.Trait.SPARES_INPUT,
                                 FaultType.Trait.HITS_CONTEXT,

@@ -39,7 +39,7 @@ record ContextFaults(Moments moments, HostedApplication application) {
                 .map(faultType -> faultType
                         .decides(new Verdict.Drop())
                         .does(this::kill)
-                        .onlyAt(any -> moments.applications().isEmpty()));
+                        .onlyAt(any -> moments.applications().isEmpty() && !application.hasEnded()));
         FaultType pause = FaultType.before(
                         "pause-context",
                         6,

@@ -26,7 +26,7 @@ class ExploreDemoTest {
         assertThat(out.toString())
                 .contains(
                         "was never shipped.",
-                        ". The servers had recovered ",
+                        ". The fault had ended ",
                         "shipper-1 was killed.",
                         "Exploration of the shipper: ");
     }

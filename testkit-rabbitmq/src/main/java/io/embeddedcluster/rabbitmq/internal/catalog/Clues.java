@@ -54,6 +54,7 @@ record Clues(RabbitEngine engine) {
         List<Operation> operations = hasHistory() ? engine.history().operations() : List.of();
         return Stream.of(
                         findings("lost-message|unroutable-message").limit(1).map(Finding::story),
+                        deletedQueues(operations),
                         refusals(operations).limit(1),
                         rejections(operations),
                         unacknowledged(),
@@ -65,6 +66,19 @@ record Clues(RabbitEngine engine) {
 
     private static Stream<Operation> of(String functions, List<Operation> operations) {
         return operations.stream().filter(operation -> operation.function().matches(functions));
+    }
+
+    /** The queues with which clients wait for answers have random names, and their end is usual. */
+    private Stream<String> deletedQueues(List<Operation> operations) {
+        Set<String> consumed = of("deliver", operations).map(Operation::subject).collect(Collectors.toSet());
+        return engine.journal().entries().stream()
+                .filter(entry -> entry.kind().equals("queue-deleted"))
+                .map(entry -> entry.detail().replaceFirst("^queue=", ""))
+                .filter(queue -> consumed.contains(queue) && !queue.startsWith("amq.gen-"))
+                .limit(1)
+                .map(
+                        queue -> "queue " + queue
+                                + " was deleted with all its messages, as an auto-delete or exclusive queue is when its consumer leaves");
     }
 
     /** {@return the refused messages whose bodies no client has published afterwards} */

@@ -81,7 +81,7 @@ public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warn
         return ToldFailure.withoutReason(FailureText.consequence(run.exception()))
                         .consequence() + "."
                 + (result == Judgment.DEADLINE
-                        ? " The servers had recovered "
+                        ? " The fault had ended "
                                 + run.conclusions().times().sinceRecovery().toSeconds() + " s earlier."
                         : "");
     }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.explain;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.MessageStory.Stage;
+import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.moment.ContextDeployments;
 import io.embeddedcluster.internal.moment.Hit;
@@ -112,11 +113,12 @@ record UndoneWork(Course course) {
             if (course.hasHit(hit -> hit.fault().equals(NO_ANSWER))) {
                 return way.curedBy(Cure.TIME_OUT);
             }
-            return goesOn
-                            && course.hasHit(Hit::strikesApplication)
-                            && !message.trail().deliveryMicros().isEmpty()
+            boolean wasDelivered = !message.trail().deliveryMicros().isEmpty();
+            // A message that no consumer has got, and that does not wait either, is gone from its source.
+            boolean isThere = wasDelivered || course.kind() == FindKind.STUCK;
+            return goesOn && course.hasHit(Hit::strikesApplication) && wasDelivered
                     ? way.curedBy(Cure.TAKE_OVER)
-                    : way.curedBy(Cure.GO_ON, hasServers());
+                    : way.curedBy(Cure.GO_ON, hasServers() && isThere);
         });
     }
 

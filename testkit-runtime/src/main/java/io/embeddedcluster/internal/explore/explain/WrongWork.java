@@ -169,7 +169,17 @@ record WrongWork(Course course) {
                             .toArray(String[]::new))
                     .curedBy(Cure.IGNORE_REPEATED_WRITE, !course.differences().isEmpty()));
         }
-        return ofCall.map(write -> Mechanism.afterWay(course, course.howOften(write))
-                .curedBy(Cure.IGNORE_REPEATED_WRITE, course.kind() == FindKind.DOUBLED));
+        return ofCall.map(any -> furtherWrites());
+    }
+
+    /** The repeat of a lost write is harmless. So only a further write to the place of the harm explains a doubled value. */
+    private Mechanism furtherWrites() {
+        Optional<StepLog.Kind> ofHarm = course.surplusWrites()
+                .filter(kind -> course.harm().contains(kind.moment().replaceFirst(".* ", " ") + " "))
+                .findFirst();
+        Stream<StepLog.Kind> told =
+                ofHarm.map(Stream::of).orElseGet(() -> course.surplusWrites().limit(2));
+        return Mechanism.afterWay(course, told.map(course::howOften).toArray(String[]::new))
+                .curedBy(Cure.IGNORE_REPEATED_WRITE, ofHarm.isPresent() && course.kind() == FindKind.DOUBLED);
     }
 }

@@ -30,6 +30,8 @@ public final class FirstWarning implements AutoCloseable {
     private static final Pattern LOGGER = Pattern.compile(
             "(java|jdk|sun)\\..*|.*((?i:slf4j|log4j|logback|tinylog|logging|logmanager)|\\.log\\.|Logger|LogContext).*");
 
+    private static final Pattern ECHO_OF_KILL = Pattern.compile("InstanceKilledError|InterruptedException");
+
     /** The best source comes first. */
     private enum Source {
         PROJECT,
@@ -119,7 +121,9 @@ public final class FirstWarning implements AutoCloseable {
     public synchronized Optional<String> text(boolean wasKilled) {
         return Optional.of(cut(line) + (exception.isEmpty() ? "" : " (" + cut(exception) + ")"))
                 .filter(text -> source != null
-                        && (!wasKilled || (source == Source.PROJECT && !text.contains("InstanceKilledError"))));
+                        && (!wasKilled
+                                || (source == Source.PROJECT
+                                        && !ECHO_OF_KILL.matcher(text).find())));
     }
 
     private static String cut(String text) {
