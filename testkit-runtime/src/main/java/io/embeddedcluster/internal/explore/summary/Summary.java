@@ -293,7 +293,8 @@ public record Summary(
             if (result.category() == Result.Category.UNKNOWN) {
                 lines.add("  " + some.size() + " not judged: " + result.words());
             } else if (result == Unjudged.SPARED) {
-                lines.add("  " + some.size() + " not tried on purpose, because they may hit the input of the test");
+                lines.add(
+                        "  " + some.size() + " not tried on purpose, because the fault may hit the input of the test");
             }
         });
         if (isWithoutResult()) {
