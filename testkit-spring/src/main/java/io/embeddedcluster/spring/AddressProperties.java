@@ -1,6 +1,8 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;

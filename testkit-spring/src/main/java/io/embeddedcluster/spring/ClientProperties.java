@@ -1,6 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

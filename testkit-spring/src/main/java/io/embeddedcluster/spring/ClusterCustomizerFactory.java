@@ -1,5 +1,6 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.test.context.ContextConfigurationAttributes;

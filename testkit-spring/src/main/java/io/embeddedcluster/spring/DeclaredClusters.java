@@ -4,6 +4,8 @@ import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterOwner;
 import io.embeddedcluster.internal.junit.ClusterSystem;
 import io.embeddedcluster.internal.junit.SystemExtension;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;

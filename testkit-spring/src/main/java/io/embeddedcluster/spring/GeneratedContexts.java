@@ -1,5 +1,6 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import org.springframework.beans.factory.aot.BeanRegistrationExcludeFilter;
 import org.springframework.beans.factory.support.RegisteredBean;
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.jms.JmsCluster;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,8 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.jms.JmsCluster;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import java.util.function.Supplier;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;

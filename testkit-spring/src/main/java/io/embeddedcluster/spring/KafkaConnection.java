@@ -1,6 +1,7 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.util.List;

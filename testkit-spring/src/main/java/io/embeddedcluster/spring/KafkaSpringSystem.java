@@ -8,6 +8,8 @@ import io.embeddedcluster.junit5.ClusterExtension;
 import io.embeddedcluster.junit5.ClusterTemplate;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.RegisterExtension;

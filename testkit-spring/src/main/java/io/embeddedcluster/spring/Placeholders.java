@@ -1,6 +1,8 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.embeddedcluster.spring;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

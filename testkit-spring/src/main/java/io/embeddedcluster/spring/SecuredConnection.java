@@ -2,6 +2,7 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.embeddedcluster.spring;
 
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
+
 /**
  * Finds the JMS cluster of a Spring test. This class is public only because the extension loads it as a service.
  *

@@ -2,6 +2,9 @@ package io.embeddedcluster.spring;
 
 import io.embeddedcluster.internal.junit.ClusterOwner;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.bean.ContextCluster;
+import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Field;
 import java.util.List;

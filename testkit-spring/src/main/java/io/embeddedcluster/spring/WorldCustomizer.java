@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.World;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.util.List;

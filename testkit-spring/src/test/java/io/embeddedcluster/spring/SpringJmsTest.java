@@ -6,6 +6,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.jms.JmsBroker;
 import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.lang.reflect.Proxy;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

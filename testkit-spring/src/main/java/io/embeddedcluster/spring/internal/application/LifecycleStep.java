@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.bean;
 
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import java.util.Set;
@@ -15,20 +15,22 @@ import org.springframework.test.context.support.DefaultTestContext;
  *
  * @param configuration the key by which Spring keeps the context
  */
-record ContextCluster(StoredCluster<?> stored, MergedContextConfiguration configuration) implements AutoCloseable {
+public record ContextCluster(StoredCluster<?> stored, MergedContextConfiguration configuration)
+        implements AutoCloseable {
 
     private static final Set<StoredCluster<?>> RUNNING = ConcurrentHashMap.newKeySet();
 
     /** The test classes whose contexts the testkit has closed since the last start of a context. */
     private static final Set<Class<?>> CLOSED = ConcurrentHashMap.newKeySet();
 
-    ContextCluster {
+    /** Notes that the cluster runs. */
+    public ContextCluster {
         RUNNING.add(stored);
         CLOSED.clear();
     }
 
     /** {@return false if the context of a test class certainly does not run} Spring cannot say this without starting the context. */
-    static boolean mayRun(Class<?> testClass) {
+    public static boolean mayRun(Class<?> testClass) {
         return !RUNNING.isEmpty() && !CLOSED.contains(testClass);
     }
 
@@ -38,13 +40,13 @@ record ContextCluster(StoredCluster<?> stored, MergedContextConfiguration config
      * returns, the group waits 45 seconds for the old member. Spring does not pause a context that a class uses, so this method registers a
      * class as a user.
      */
-    void keepApplicationRunning() {
+    public void keepApplicationRunning() {
         new DefaultTestContext(ContextCluster.class, configuration, new DefaultCacheAwareContextLoaderDelegate())
                 .getApplicationContext();
     }
 
     /** Closes the context with its clusters, as {@code @DirtiesContext} does. */
-    void closeContext(Class<?> testClass) {
+    public void closeContext(Class<?> testClass) {
         new DefaultCacheAwareContextLoaderDelegate().closeContext(configuration, HierarchyMode.EXHAUSTIVE);
         CLOSED.add(testClass);
     }

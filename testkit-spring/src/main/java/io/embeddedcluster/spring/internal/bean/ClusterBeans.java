@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.bean;
 
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -16,20 +16,21 @@ import org.springframework.test.util.AopTestUtils;
 import org.springframework.util.ClassUtils;
 
 /** Our beans in an application context. */
-final class ClusterBeans {
+public final class ClusterBeans {
 
-    static final String NAME_PREFIX = "embeddedCluster.";
+    /** The names of our beans and of our property sources begin with this text. */
+    public static final String NAME_PREFIX = "embeddedCluster.";
 
     private ClusterBeans() {}
 
     /** Registers the cluster itself. */
-    static void register(
+    public static void register(
             ConfigurableApplicationContext context, SpringSystem<?> system, Supplier<ContextCluster> bean) {
         register(context, nameOf(system), ContextCluster.class, bean);
     }
 
     /** Registers a bean whose type is unique among our beans. */
-    static <T> void register(ConfigurableApplicationContext context, Class<T> type, Supplier<T> bean) {
+    public static <T> void register(ConfigurableApplicationContext context, Class<T> type, Supplier<T> bean) {
         register(context, NAME_PREFIX + type.getSimpleName(), type, bean);
     }
 
@@ -42,24 +43,25 @@ final class ClusterBeans {
     }
 
     /** {@return the cluster of a system, if the context or one of its parents has it; starts the cluster if it does not run yet} */
-    static Optional<ContextCluster> find(ApplicationContext context, SpringSystem<?> system) {
+    public static Optional<ContextCluster> find(ApplicationContext context, SpringSystem<?> system) {
         String name = nameOf(system);
         return context.containsBean(name) ? Optional.of(context.getBean(name, ContextCluster.class)) : Optional.empty();
     }
 
     /** {@return the running cluster of a system} */
     @SuppressWarnings("unchecked") // The name of the bean contains the system.
-    static <C extends RunningCluster> StoredCluster<C> require(ApplicationContext context, SpringSystem<C> system) {
+    public static <C extends RunningCluster> StoredCluster<C> require(
+            ApplicationContext context, SpringSystem<C> system) {
         return (StoredCluster<C>) find(context, system).orElseThrow().stored();
     }
 
     /** {@return whether annotations have declared clusters for a context} */
-    static boolean hasWorld(ApplicationContext context) {
+    public static boolean hasWorld(ApplicationContext context) {
         return context.containsBean(NAME_PREFIX + World.class.getSimpleName());
     }
 
     /** {@return the beans of a type that exist already; empty if the application lacks the type} */
-    static Stream<Object> ofType(ApplicationContext context, String type) {
+    public static Stream<Object> ofType(ApplicationContext context, String type) {
         return firstType(type).stream()
                 .flatMap(known -> context.getBeansOfType(known, false, false).values().stream())
                 .<Object>map(AopTestUtils::getUltimateTargetObject)
@@ -67,7 +69,7 @@ final class ClusterBeans {
     }
 
     /** {@return the world of a context that has a cluster} */
-    static JoinedWorld world(ApplicationContext context) {
+    public static JoinedWorld world(ApplicationContext context) {
         return (JoinedWorld) context.getBean(NAME_PREFIX + World.class.getSimpleName());
     }
 
@@ -76,12 +78,12 @@ final class ClusterBeans {
     }
 
     /** {@return the application's own value of a property, which can have several spellings} */
-    static Optional<String> ownProperty(ConfigurableEnvironment environment, String... spellings) {
+    public static Optional<String> ownProperty(ConfigurableEnvironment environment, String... spellings) {
         return ownValue(environment, spellings).map(value -> environment.resolvePlaceholders(value.toString()));
     }
 
     /** As {@link #ownProperty}, but resolves no placeholder, which could start a cluster. */
-    static boolean hasOwnProperty(ConfigurableEnvironment environment, String... spellings) {
+    public static boolean hasOwnProperty(ConfigurableEnvironment environment, String... spellings) {
         return ownValue(environment, spellings).isPresent();
     }
 
@@ -95,7 +97,7 @@ final class ClusterBeans {
     }
 
     /** {@return the first of these types that the application has; Spring Boot 4 has given them other names} */
-    static Optional<Class<?>> firstType(String... names) {
+    public static Optional<Class<?>> firstType(String... names) {
         ClassLoader loader = ClusterBeans.class.getClassLoader();
         return Stream.of(names)
                 .filter(name -> ClassUtils.isPresent(name, loader))

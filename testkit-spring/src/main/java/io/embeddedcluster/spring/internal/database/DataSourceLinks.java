@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.database;
 
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.bridge.CollectingRun;
@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.OwnPorts;
 import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.sql.internal.engine.Database;
 import io.embeddedcluster.sql.internal.engine.DatabaseUrl;
 import io.embeddedcluster.sql.internal.engine.SqlEngine;

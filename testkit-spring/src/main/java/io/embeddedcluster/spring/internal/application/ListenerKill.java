@@ -1,6 +1,7 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;

@@ -1,5 +1,6 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashSet;

@@ -1,7 +1,8 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.database;
 
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.platform.PlatformFile;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;

@@ -1,6 +1,7 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
 import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

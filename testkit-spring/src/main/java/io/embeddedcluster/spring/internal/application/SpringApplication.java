@@ -1,7 +1,9 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.source.TestCode;
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.database.DataSourceSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

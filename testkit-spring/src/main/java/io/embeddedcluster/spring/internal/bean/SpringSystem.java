@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.bean;
 
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.world.RunningCluster;
@@ -10,7 +10,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * @param <C> a running cluster
  */
-interface SpringSystem<C extends RunningCluster> {
+public interface SpringSystem<C extends RunningCluster> {
 
     /** {@return the name of the system, which the names of its beans contain} */
     String name();

@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.bridge.Bridge;

@@ -1,5 +1,6 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
+import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 record ReplicaCustomizer(
         ApplicationBeans first, String identityPrefix, Consumer<ConfigurableListableBeanFactory> beforeWork)
         implements ContextCustomizer {
+    private static final String PACKAGE_OF_CONNECTIONS = "io.embeddedcluster.spring";
 
     /** These beans stand for a server, or create, fill or drop its tables. */
     private static final List<String> OF_SERVERS = List.of(
@@ -101,9 +103,8 @@ record ReplicaCustomizer(
                                         .cloneBeanDefinition()));
         ((AbstractBeanFactory) first.factory())
                 .getBeanPostProcessors().stream()
-                        .filter(processor -> processor.getClass().getNestHost().getPackage()
-                                == getClass().getPackage())
-                        .filter(processor -> !(processor instanceof DataSourceLinks))
+                        .filter(processor ->
+                                processor.getClass().getPackageName().equals(PACKAGE_OF_CONNECTIONS))
                         .forEach(replica::addBeanPostProcessor);
     }
 

@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.application;
 
 import io.embeddedcluster.internal.engine.Polling;
 import java.lang.reflect.Modifier;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.internal.database;
 
 import io.embeddedcluster.sql.internal.memory.LinkedDriver;
 import java.util.List;
@@ -12,12 +12,12 @@ import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** The properties of a pool or of another {@code DataSource}, which all have similar names. This class links to none of them. */
-record DataSourceSettings(DataSource bean, BeanWrapper properties) {
+public record DataSourceSettings(DataSource bean, BeanWrapper properties) {
     private static final List<String> URL = List.of("jdbcUrl", "url");
     private static final List<String> DRIVER = List.of("driverClassName", "driverClass");
 
     /** Spring's {@code EmbeddedDatabase} hides its properties. */
-    static DataSourceSettings of(DataSource bean) {
+    public static DataSourceSettings of(DataSource bean) {
         boolean isEmbedded = bean.getClass().getName().endsWith(".EmbeddedDatabaseFactory$EmbeddedDataSourceProxy");
         return new DataSourceSettings(
                 bean,
@@ -26,7 +26,7 @@ record DataSourceSettings(DataSource bean, BeanWrapper properties) {
     }
 
     /** {@return the URL; empty for a bean that only passes its calls on} */
-    String url() {
+    public String url() {
         return writable(URL).isPresent() ? read(URL) : "";
     }
 
