@@ -34,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -52,6 +53,7 @@ import org.springframework.util.FileSystemUtils;
 @Timeout(600)
 @Tag("explores")
 @Tag("comparison")
+@Isolated
 class ExploredLocalFilesTest {
     /** Ordinary tests leave their files in the temporary folder of the machine, so each test here has its own name for them. */
     private static final String NAME = "name.of.store";

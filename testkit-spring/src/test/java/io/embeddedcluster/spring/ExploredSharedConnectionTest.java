@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
@@ -32,6 +33,7 @@ import org.springframework.context.annotation.Import;
 @Timeout(300)
 @Tag("explores")
 @Tag("comparison")
+@Isolated
 class ExploredSharedConnectionTest {
     private static final List<String> DEPOSITS = List.of("first", "second", "third");
 
