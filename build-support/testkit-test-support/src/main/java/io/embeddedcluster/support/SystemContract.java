@@ -393,10 +393,15 @@ public abstract class SystemContract<C extends RunningCluster> {
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(append.faultTypes()).map(MomentCounts.Option::name).containsAll(demandedFaults(cluster));
-            for (MomentCounts.Option faultType : append.faultTypes()) {
-                try (Fault fault = world.faults().at(append.name()).inject(faultType.name())) {
-                    cluster.await().until(faultType.name() + " has fired", () -> {
+            List<String> faultTypes = new ArrayList<>(
+                    append.faultTypes().stream().map(MomentCounts.Option::name).toList());
+            assertThat(faultTypes).containsAll(demandedFaults(cluster));
+            if (hasServers()) {
+                faultTypes.add("lose-request-late"); // a plan has this fault only if several threads work
+            }
+            for (String faultType : faultTypes) {
+                try (Fault fault = world.faults().at(append.name()).inject(faultType)) {
+                    cluster.await().until(faultType + " has fired", () -> {
                         client.append("first");
                         return fault.timesFired() == 1;
                     });
@@ -404,7 +409,7 @@ public abstract class SystemContract<C extends RunningCluster> {
                 cluster.await().isRecovered();
                 cluster.await()
                         .until(
-                                "the cluster confirms a value after " + faultType.name(),
+                                "the cluster confirms a value after " + faultType,
                                 () -> client.append("between faults"));
             }
             assertThat(world.check().isValid()).isTrue();
@@ -453,8 +458,7 @@ public abstract class SystemContract<C extends RunningCluster> {
                     "restart-server-before",
                     "outage-of-client",
                     "outage-of-answers",
-                    "late-request",
-                    "lose-request-late"));
+                    "late-request"));
         }
         if (hasServers() && cluster.nodes().size() > 1) {
             names.add("restart-server-late");
