@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -92,7 +93,7 @@ class KeptContextTest {
     }
 
     private static String counts(String summary) {
-        return summary.lines().findFirst().orElseThrow().replaceAll(" in \\d+ s", "");
+        return summary.lines().limit(2).collect(Collectors.joining("\n")).replaceAll(" in \\d+ s", "");
     }
 
     @ParameterizedTest
@@ -124,7 +125,7 @@ class KeptContextTest {
                         CacheTestCase.class, "the application does less work in a used context (SELECT from shipments"),
                 Arguments.of(OnceTestCase.class, "the test fails in a used context"),
                 Arguments.of(UnlinkedTestCase.class, "a database has no link"),
-                Arguments.of(DirtyTestCase.class, "the test closes its context"));
+                Arguments.of(DirtyTestCase.class, "the test or a fault closes the context"));
     }
 
     @ParameterizedTest
