@@ -119,7 +119,7 @@ class ChaosOutputTest {
         assertThat(printed.console().lines()).as(printed.console()).hasSizeLessThanOrEqualTo(MOST_LINES);
         assertThat(printed.console())
                 .contains("order-0", "order-999", "Caused by: java.lang.IllegalStateException: the disk is full")
-                .contains("Talkative.test(ChaosOutputTest.java:", "Afterwards: ", "the cleanup fails too")
+                .contains("afterFault(ChaosOutputTest.java:", "Afterwards: ", "the cleanup fails too")
                 .contains("3 of 3 runs have failed", "The smallest schedule that fails has 1 of ", ".only(")
                 .contains("To repeat the same faults: ", "Picture of the run: file:")
                 .doesNotContain("the application logs", "order-500");
