@@ -16,11 +16,14 @@ import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
 // tag::recipe[]
-@EmbeddedCluster(brokers = 3, topics = @Topic(name = "orders", replicationFactor = 3, config = "min.insync.replicas=2"))
+@EmbeddedCluster(
+        brokers = 3,
+        seed = 42,
+        topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"))
 class PullRequestTest {
 
     @ChaosTest(
-            seed = 42,
+            runs = 3,
             faults = {KILL_LEADER, LOSE_ANSWERS})
     void eachOrderIsStoredOnce(
             Cluster cluster,
@@ -30,7 +33,8 @@ class PullRequestTest {
             throws Exception {
         int sent = 0;
         while (storm.lastsFor(4)) { // until four faults have come and gone
-            producer.send(new ProducerRecord<>("orders", "order-" + sent++)).get();
+            String order = "order-" + sent++;
+            producer.send(new ProducerRecord<>("orders", order, order)).get();
         }
 
         int stored = cluster.records("orders").size();
