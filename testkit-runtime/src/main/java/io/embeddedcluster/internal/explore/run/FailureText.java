@@ -13,6 +13,9 @@ public final class FailureText {
     private static final Pattern LAMBDA_OF_WAIT =
             Pattern.compile("^\\S+: Assertion condition defined as a (Lambda expression in )?\\S+\\s+");
 
+    /** An assertion about an exception or a future can have a stack trace in its message. */
+    private static final Pattern FRAME = Pattern.compile("(?m)^\\s+(at \\S+\\(.*\\)|\\.\\.\\. \\d+ more)$");
+
     private FailureText() {}
 
     /** {@return the message of a failed assertion or wait; for another exception, also its type} */
@@ -31,7 +34,8 @@ public final class FailureText {
         String assertion = LAMBDA_OF_WAIT.matcher(words(told)).replaceFirst("");
         boolean isAssertion = told instanceof AssertionError || !assertion.equals(words(told));
         String text = isAssertion ? assertion : words(told).lines().findFirst().orElse("");
-        return shortened(text.replaceAll("\\s+", " "));
+        return shortened(
+                FRAME.matcher(text).replaceAll("").replaceAll("\\s+", " ").strip());
     }
 
     /** {@return a line without its middle, if it is long} An assertion about a long list names the missing elements at its end. */

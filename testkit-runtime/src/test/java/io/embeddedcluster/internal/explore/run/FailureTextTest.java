@@ -1,7 +1,10 @@
 package io.embeddedcluster.internal.explore.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class FailureTextTest {
@@ -25,5 +28,14 @@ class FailureTextTest {
 
         assertThat(FailureText.consequence(timeout))
                 .isEqualTo("Expecting actual: [] to contain: [1] within 30 seconds.");
+    }
+
+    @Test
+    void assertionAboutAFutureLosesItsStackTrace() {
+        AssertionError failure = assertThrows(
+                AssertionError.class,
+                () -> assertThat(new CompletableFuture<>()).succeedsWithin(Duration.ZERO));
+
+        assertThat(FailureText.consequence(failure)).endsWith("java.util.concurrent.TimeoutException");
     }
 }
