@@ -24,11 +24,18 @@ record TcpSocket(String target, InetSocketAddress local, InetSocketAddress remot
     private static final int HEX = 16;
     private static final int DIGITS_OF_WORD = 8;
 
+    /** After some tests, thousands of closed sockets have this state. A watch would miss other descriptors while it parses their lines. */
+    private static final String TIME_WAIT = " 06 ";
+
+    /** {@return the sockets that a process can still have open} */
     static List<TcpSocket> all() throws IOException {
         List<TcpSocket> sockets = new ArrayList<>();
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
             List<String> lines = Files.exists(table) ? Files.readAllLines(table) : List.of("");
             for (String line : lines.subList(1, lines.size())) {
+                if (line.contains(TIME_WAIT)) {
+                    continue;
+                }
                 String[] columns = line.strip().split(" +", -1);
                 sockets.add(new TcpSocket(
                         "socket:[" + columns[9] + "]",
