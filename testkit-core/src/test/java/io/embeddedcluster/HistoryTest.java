@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import static io.embeddedcluster.fault.KafkaRequest.OFFSET_COMMIT;
 import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -115,6 +116,61 @@ class HistoryTest {
                             "[a coat] [sent to orders, fetched from orders, commit past it by group shipping]",
                             "[a hat] [sent to orders, fetched from orders]");
         }
+    }
+
+    @Test
+    void commitWithoutAnAnswerConfirmsItsRecords() {
+        try (Cluster cluster = recorded().start();
+                KafkaConsumer<String, String> consumer = consumer(cluster)) {
+            send(cluster, "a coat");
+            take(consumer, 1);
+            Fault lostAnswer = cluster.faults()
+                    .onEveryBroker()
+                    .request(OFFSET_COMMIT)
+                    .once()
+                    .serveAndReset();
+            consumer.commitSync();
+
+            assertThat(lostAnswer.timesFired()).isOne();
+            assertThat(ClusterParts.of(cluster)
+                            .engine()
+                            .sources()
+                            .orElseThrow()
+                            .stories()
+                            .get(0)
+                            .steps())
+                    .filteredOn(step -> step.action().endsWith("without an answer"))
+                    .extracting(MessageStory.Step::stage)
+                    .containsExactly(MessageStory.Stage.CONFIRMED);
+        }
+    }
+
+    @Test
+    void consumerThatJoinsAgainAtTheEndPassesItsUncommittedRecord() {
+        try (Cluster cluster = recorded().start();
+                KafkaConsumer<String, String> consumer = consumer(cluster, "auto.offset.reset=latest")) {
+            Effects<String> shipped = cluster.effects("shipped");
+            pollUntilFetch(cluster, consumer, 1);
+            send(cluster, "a coat");
+            take(consumer, 1);
+            consumer.unsubscribe();
+            consumer.subscribe(List.of("orders"));
+            pollUntilFetch(cluster, consumer, 3);
+
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("orders"))
+                    .hasMessageContaining("the next owner of the partition did not get it")
+                    .hasMessageContaining("auto.offset.reset=latest");
+        }
+    }
+
+    private static void pollUntilFetch(Cluster cluster, KafkaConsumer<String, String> consumer, int number) {
+        cluster.await().until("the history has fetch " + number, () -> {
+            consumer.poll(POLL);
+            return cluster.history().operations().stream()
+                            .filter(each -> each.function().equals("fetch"))
+                            .count()
+                    >= number;
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.MessageStory.Stage;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
@@ -195,7 +196,11 @@ public final class RecordStories {
         if (operation instanceof Produced write) {
             return write.offset() == Produced.NOT_APPENDED ? Stage.OTHER : Stage.STORED;
         }
-        if (!operation.call().isOk()) {
+        // A consumer has given up the record with its commit or acknowledgement, even if the answer is lost.
+        boolean isEnd = operation instanceof Committed || operation instanceof Acknowledged;
+        if (isEnd
+                ? operation.call().outcome() == Outcome.FAIL
+                : !operation.call().isOk()) {
             return Stage.OTHER;
         }
         if (operation instanceof Acknowledged end) {

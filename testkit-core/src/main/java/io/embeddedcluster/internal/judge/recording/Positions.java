@@ -23,5 +23,10 @@ final class Positions {
         return fetch.hasRecords() || before == null || before != fetch.offset();
     }
 
+    /** A consumer asks where the log begins or ends. Its next fetch shows where it goes on, even if it has been there before. */
+    void forget(Sender sender) {
+        offsets.keySet().removeIf(reader -> reader.sender().equals(sender));
+    }
+
     private record Reader(Sender sender, PartitionId partition) {}
 }

@@ -20,6 +20,7 @@ import io.embeddedcluster.internal.kafka.wire.message.EndTxnResponse;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.JoinGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.LeaveGroupRequest;
+import io.embeddedcluster.internal.kafka.wire.message.ListOffsetsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetCommitRequest;
 import io.embeddedcluster.internal.kafka.wire.message.OffsetFetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ProduceRequest;
@@ -73,6 +74,9 @@ public final class WireRecorder implements ExchangeObserver {
             return new ProduceExchange(arrival, produce);
         } else if (request instanceof FetchRequest fetch) {
             return new FetchExchange(arrival, fetch, positions());
+        } else if (request instanceof ListOffsetsRequest) {
+            positions().forget(sender);
+            return Exchange.NONE;
         } else if (request instanceof OffsetCommitRequest commit) {
             return OffsetExchanges.commit(arrival, commit, image);
         } else if (request instanceof TxnOffsetCommitRequest commit) {
