@@ -7,11 +7,13 @@ import io.embeddedcluster.support.ExplorationFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.springframework.boot.test.context.SpringBootTest;
 
 /** How one execution of an entry has ended. */
 record Outcome(EngineExecutionResults results) {
@@ -42,8 +44,9 @@ record Outcome(EngineExecutionResults results) {
     }
 
     private static Outcome execute(Class<?> entry, Variant variant, Map<String, String> parameters, boolean goesOn) {
-        // An application and its twin would share their Spring context.
-        synchronized (entry) {
+        // An application and its twin would share their Spring context, and so would two entries that inherit its
+        // configuration.
+        synchronized (ownerOfContext(entry)) {
             EngineTestKit.Builder junit = EngineTestKit.engine("junit-jupiter")
                     .configurationParameter(Entry.VARIANT, variant.name())
                     .configurationParameter(ExplorationSpec.FIRST_FIND, "true")
@@ -58,6 +61,13 @@ record Outcome(EngineExecutionResults results) {
             }
             return new Outcome(Cores.use(junit::execute));
         }
+    }
+
+    private static Class<?> ownerOfContext(Class<?> entry) {
+        return Stream.<Class<?>>iterate(entry, Objects::nonNull, Class::getSuperclass)
+                .filter(type -> type.getDeclaredAnnotation(SpringBootTest.class) != null)
+                .findFirst()
+                .orElse(entry);
     }
 
     List<Throwable> failures() {

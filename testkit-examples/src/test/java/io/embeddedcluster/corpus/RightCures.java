@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The sections of {@code docs/mistakes.md} whose advice corrects an entry (model-labelled). A find may have no cure, but it must have no other cure.
- * The file has one line for each entry with such a section.
+ * The file has one line for each entry with such a section. A nested variant of an entry has the cures of this entry.
  */
 final class RightCures {
 
@@ -21,8 +21,9 @@ final class RightCures {
     private RightCures() {}
 
     static void assertNoFindHasAnother(Class<?> entry) throws IOException {
+        String name = Corpus.name(entry.getNestHost());
         List<String> right = Files.readAllLines(FILE).stream()
-                .filter(line -> line.startsWith(Corpus.name(entry) + " "))
+                .filter(line -> line.startsWith(name + " "))
                 .flatMap(line -> Stream.of(line.split(" ")).skip(1))
                 .toList();
         assertThat(Corpus.lastCases(entry))

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.moment.ContextDeployments;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.SeenCall;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -118,8 +119,19 @@ record UndoneWork(Course course) {
             boolean isThere = wasDelivered || course.kind() == FindKind.STUCK;
             return goesOn && course.hasHit(Hit::strikesApplication) && wasDelivered
                     ? way.curedBy(Cure.TAKE_OVER)
-                    : way.curedBy(Cure.GO_ON, hasServers() && isThere);
+                    : way.curedBy(Cure.GO_ON, hasServers() && isThere && !stillAsksFor(message));
         });
+    }
+
+    /** A consumer that asks in vain until the failure has not stopped. It can have passed the message for several reasons. */
+    private boolean stillAsksFor(FollowedMessage message) {
+        long faultNanos = course.hit().nanos();
+        long halfwayNanos = faultNanos + (course.failed().times().nanos() - faultNanos) / 2;
+        return Objects.requireNonNull(course.failed().run().failure()).steps().kinds().stream()
+                .anyMatch(kind -> kind.form() == StepLog.Form.EMPTY_ANSWER
+                        && kind.role() == RequestRole.RECEIVES
+                        && kind.moment().endsWith(" " + message.trail().place())
+                        && kind.cameAfter(halfwayNanos));
     }
 
     /** A row that only this run has can be work that waits for a relay. Then the mark has done its job. */
