@@ -25,7 +25,7 @@ public final class KafkaVocabulary implements Vocabulary {
             offset-lookup-failed old-segments-deleted quorum-not-serving quorum-read-only quorum-remark
             quorum-serving quota-removed quota-set records-archived records-released replicas-changed request-refused response-too-long
             registry-configured registry-loaded registry-record-skipped registry-refused schema-deleted schema-registered
-                sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
+            sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
             token-refused topic-created topic-deleted topic-not-created transaction-aborted transaction-time-out user-added
             user-credential-changed user-password-changed user-removed weak-producer zk-connection-lost
             zk-session-expired znode-malformed znode-refused
