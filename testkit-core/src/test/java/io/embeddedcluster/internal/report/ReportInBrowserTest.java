@@ -149,7 +149,7 @@ class ReportInBrowserTest {
                         browser.ask(
                                 "[...document.querySelector('.grid').rows].map(row => [...row.cells].map(cell => cell.textContent).join('|'))"))
                 .isEqualTo(
-                        "|A request or an answer is lost|A server dies or is replaced|No server is reachable,SET of key <b>größe|!1/3lose-answer|–|·");
+                        "|A request or an answer is lost|A server dies or is replaced|No server is reachable,SET of key <b>größe|✕1/3lose-answer|–|·");
 
         follow(".grid td:nth-child(2) a", "The message");
         assertThat(browser.text("#status")).isEqualTo("Bug");
