@@ -11,6 +11,7 @@ import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.unscanned.ScriptOfTheClass;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.sql.Connection;
@@ -34,7 +35,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.jdbc.Sql;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** Each run of a chaos test has a new application, with new clusters and a new database. */
@@ -139,7 +139,7 @@ class ChaosContextTest {
         assertShared(run(FilledOnceTestCase.class, false), "the method fill uses");
     }
 
-    @Sql(statements = "select 1", executionPhase = Sql.ExecutionPhase.BEFORE_TEST_CLASS)
+    @ScriptOfTheClass
     static class ScriptTestCase extends OneOrder {}
 
     @Test
