@@ -53,11 +53,11 @@ class DeadLetterTest {
         cluster.await().group("billing").hasNoLag();
 
         assertThat(billing.billed).containsExactly(10, 30);
-        assertThat(refusal.timesFired()).isEqualTo(1);
         assertThat(cluster.records("amounts-dlt")).singleElement().satisfies(letter -> {
             assertThat(letter.valueText()).hasValue("for free");
             assertThat(letter.headerText("kafka_dlt-exception-cause-fqcn")).hasValue("java.lang.NumberFormatException");
         });
+        assertThat(refusal.timesFired()).isEqualTo(1);
     }
 
     /** Stands for your application. */
