@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** A case whose first run has left a record. Each step returns the end of the case, or nothing if the case can still be a find. */
 public final class Suspect {
@@ -27,6 +28,7 @@ public final class Suspect {
     private final Case planned;
     private final Outcome first;
     private final RunReport report;
+    private final BooleanSupplier isShareOver;
     private Confirmation confirmation;
 
     /** Takes the outcome of the first run. */
@@ -36,6 +38,7 @@ public final class Suspect {
         this.planned = begun.planned();
         this.first = first;
         this.report = first.runReport().orElseThrow();
+        this.isShareOver = begun.way().beginShare(search.time());
         this.confirmation = new Confirmation(report.evidence(), false, List.of());
     }
 
@@ -106,9 +109,7 @@ public final class Suspect {
     }
 
     private Optional<Result> resultSoFar() {
-        return confirmation.result(
-                search.controls().counts(),
-                search.isTimeOver() || begun.way().isTimeOverFor(search.time(), begun.begin()));
+        return confirmation.result(search.controls().counts(), search.isTimeOver() || isShareOver.getAsBoolean());
     }
 
     private List<Outcome> oneTurn() {

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.plan;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -61,9 +62,14 @@ public final class SearchTime {
         return elapsed().compareTo(limit) >= 0;
     }
 
-    /** {@return whether a case that has begun at this time has had its share, which is half of the time} */
-    public boolean isOverFor(Duration begin) {
-        return elapsed().minus(begin).compareTo(scale.dividedBy(2)) >= 0;
+    /**
+     * Begins the share of a suspect, which is half of the time. Suspects are confirmed one after the other, and the wait for its turn costs a suspect nothing.
+     *
+     * @return whether the share is over
+     */
+    public BooleanSupplier beginShare() {
+        Duration end = elapsed().plus(scale.dividedBy(2));
+        return () -> elapsed().compareTo(end) >= 0;
     }
 
     /** Ends the search earlier, because a failing run that begins at the latest limit can last for half a minute. */

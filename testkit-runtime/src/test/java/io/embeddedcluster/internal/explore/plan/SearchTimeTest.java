@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.plan;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class SearchTimeTest {
@@ -45,11 +46,16 @@ class SearchTimeTest {
     }
 
     @Test
-    void doubtfulCaseGetsHalfOfTheTime() {
-        nowSeconds = 45;
+    void suspectGetsHalfOfTheTimeAfterAnotherSuspectHasUsedItsShare() {
+        BooleanSupplier isFirstOver = time.beginShare();
+        nowSeconds = 30;
+        BooleanSupplier isSecondOver = time.beginShare();
+        assertThat(isFirstOver.getAsBoolean()).isTrue();
 
-        assertThat(time.isOverFor(ofSeconds(15))).isTrue();
-        assertThat(time.isOverFor(ofSeconds(16))).isFalse();
+        nowSeconds = 59;
+        assertThat(isSecondOver.getAsBoolean()).isFalse();
+        nowSeconds = 60;
+        assertThat(isSecondOver.getAsBoolean()).isTrue();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.run.hold.Hold;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -104,9 +105,9 @@ public final class Way {
         jvms.workers().ifPresent(any -> time.giveBack(begin));
     }
 
-    /** {@return whether a case has had its share of the time} A few runs in real time would use up this share. */
-    public boolean isTimeOverFor(SearchTime time, Duration begin) {
-        return skipsTime() && time.isOverFor(begin);
+    /** {@return whether the share of the time that begins now is over} A few runs in real time would use up this share, so it never ends for them. */
+    public BooleanSupplier beginShare(SearchTime time) {
+        return skipsTime() ? time.beginShare() : () -> false;
     }
 
     /** {@return whether a confirmation must wait for the next build} */
