@@ -5,6 +5,8 @@ import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.World;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.support.BeanDefinitionBuilder;
@@ -20,6 +22,9 @@ public final class ClusterBeans {
 
     /** The names of our beans and of our property sources begin with this text. */
     public static final String NAME_PREFIX = "embeddedCluster.";
+
+    /** The class loader searches all jars again for a missing type, and each run of an exploration asks for dozens. */
+    private static final Set<String> MISSING_TYPES = ConcurrentHashMap.newKeySet();
 
     private ClusterBeans() {}
 
@@ -98,10 +103,15 @@ public final class ClusterBeans {
 
     /** {@return the first of these types that the application has; Spring Boot 4 has given them other names} */
     public static Optional<Class<?>> firstType(String... names) {
+        return Stream.of(names).flatMap(name -> type(name).stream()).findFirst();
+    }
+
+    private static Optional<Class<?>> type(String name) {
         ClassLoader loader = ClusterBeans.class.getClassLoader();
-        return Stream.of(names)
-                .filter(name -> ClassUtils.isPresent(name, loader))
-                .findFirst()
-                .map(name -> ClassUtils.resolveClassName(name, loader));
+        if (MISSING_TYPES.contains(name) || !ClassUtils.isPresent(name, loader)) {
+            MISSING_TYPES.add(name);
+            return Optional.empty();
+        }
+        return Optional.of(ClassUtils.resolveClassName(name, loader));
     }
 }
