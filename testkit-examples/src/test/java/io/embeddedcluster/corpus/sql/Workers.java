@@ -19,7 +19,11 @@ final class Workers {
 
     /** {@return a worker that commits the offset of an order only after the handler has returned} */
     static Worker ofOrders(Properties addresses, Handler handler, AutoCloseable... clients) {
-        KafkaConsumer<String, String> consumer = Clients.ofOrders(addresses);
+        return of(Clients.ofOrders(addresses), handler, clients);
+    }
+
+    /** {@return the same with a consumer that has subscribed already} */
+    static Worker of(KafkaConsumer<String, String> consumer, Handler handler, AutoCloseable... clients) {
         return new Worker(
                 () -> poll(consumer, handler),
                 Stream.concat(Stream.of(consumer), Stream.of(clients)).toArray(AutoCloseable[]::new));

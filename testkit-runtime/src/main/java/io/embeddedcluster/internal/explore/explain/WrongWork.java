@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.judge.Reordering;
 import io.embeddedcluster.internal.explore.record.Step;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.moment.ContextDeployments;
@@ -54,11 +55,17 @@ record WrongWork(Course course) {
                         Mechanism.told(pair.source() + " delivered " + pair.quotedEarlier()
                                         + " for the last time after " + pair.quotedLater())
                                 .curedBy(Cure.KEEP_ORDER);
-                    case WORK ->
-                        Mechanism.told(pair.source() + " delivered both messages in their order, but the write of "
-                                        + pair.quotedEarlier() + " came last")
-                                .curedBy(Cure.KEEP_ORDER);
+                    case WORK -> Mechanism.told(lateWrite(pair)).curedBy(Cure.KEEP_ORDER);
                 });
+    }
+
+    private String lateWrite(Reordering pair) {
+        return pair.source() + " delivered both messages in their order, but "
+                + course.failed()
+                        .detour()
+                        .map(place -> pair.quotedEarlier() + " went through " + place + ", and its write")
+                        .orElse("the write of " + pair.quotedEarlier())
+                + " came last";
     }
 
     /** A consumer can look for a row that is not committed yet. And no rollback takes a message back. */

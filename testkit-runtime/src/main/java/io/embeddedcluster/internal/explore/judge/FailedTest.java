@@ -97,7 +97,31 @@ public final class FailedTest {
                 hasWorkedOn() || isCutOff(),
                 !missingWork.isEmpty(),
                 List.copyOf(findings().keySet()),
-                decisive.map(List::of).orElse(differences));
+                decisive.map(List::of).orElseGet(this::withoutDetour));
+    }
+
+    /** A moved message does not excuse a failure if it has come back and has done harm. */
+    private List<Difference> withoutDetour() {
+        return detour().isEmpty()
+                ? differences
+                : differences.stream()
+                        .filter(each -> each.harm() != Difference.Harm.MOVED)
+                        .toList();
+    }
+
+    /**
+     * {@return a place, such as a retry topic, in which the earlier message of the {@link #reordering} has waited before it overwrote the later message}
+     * If the later message lies aside too, the older value shows only that its work is not done.
+     */
+    public Optional<String> detour() {
+        if (!missingWork.isEmpty() || differences.stream().noneMatch(each -> each.harm() == Difference.Harm.MOVED)) {
+            return Optional.empty();
+        }
+        UsualState usual = new UsualState(run.usual().states());
+        return reordering()
+                .filter(pair -> pair.hasLeftOlderValue()
+                        && usual.placeAside(run.state(), pair.later()).isEmpty())
+                .flatMap(pair -> usual.placeAside(run.state(), pair.earlier()));
     }
 
     /** {@return the evidence as the user reads it} Work is not lost if the test has failed before it has asked for this work. */

@@ -42,8 +42,7 @@ public record UsualState(List<State> samples) {
      */
     public List<Difference> differences(State state, Set<String> withLessInput, LongUnaryOperator share) {
         boolean hasStores = state.hasStores() && samples.stream().allMatch(State::hasStores);
-        UnaryOperator<String> naming =
-                Mask.of(samples.stream().map(sample -> sample.places().keySet()).toList());
+        UnaryOperator<String> naming = naming();
         List<Map<String, Place>> usual =
                 samples.stream().map(sample -> places(sample, naming)).toList();
         List<String> excused = withLessInput.stream().map(naming).toList();
@@ -67,6 +66,26 @@ public record UsualState(List<State> samples) {
                 .sorted(Comparator.comparing(Difference::harm))
                 .limit(MOST_DIFFERENCES)
                 .toList();
+    }
+
+    /** {@return a topic or queue that has this message, and that gets no message without faults} */
+    Optional<String> placeAside(State state, String message) {
+        UnaryOperator<String> naming = naming();
+        Set<String> used = samples.stream()
+                .flatMap(sample -> sample.places().entrySet().stream())
+                .filter(place -> place.getValue().count() > 0)
+                .map(place -> naming.apply(place.getKey()))
+                .collect(Collectors.toSet());
+        return state.places().entrySet().stream()
+                .filter(place -> place.getValue().kind() == Kind.MESSAGES
+                        && place.getValue().values().contains(message)
+                        && !used.contains(naming.apply(place.getKey())))
+                .map(Map.Entry::getKey)
+                .min(Comparator.naturalOrder());
+    }
+
+    private UnaryOperator<String> naming() {
+        return Mask.of(samples.stream().map(sample -> sample.places().keySet()).toList());
     }
 
     private static Map<String, Place> places(State state, UnaryOperator<String> naming) {

@@ -71,6 +71,7 @@ final class GivenRun {
     @Nullable
     State state;
 
+    State usualState = state(List.of("coat", "hat"));
     List<StepLog.Kind> furtherSteps = List.of();
 
     @Nullable
@@ -121,7 +122,7 @@ final class GivenRun {
                 Set.of(),
                 Set.of("usual-finding"),
                 0,
-                List.of(state(List.of("coat", "hat"))),
+                List.of(usualState),
                 Duration.ZERO,
                 new OwnCalls(Set.of("orders"), true),
                 2,

@@ -1,0 +1,77 @@
+package io.embeddedcluster.internal.explore.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.State.Kind;
+import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.explore.record.Waits;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The application has moved a message to a retry topic, and the test waits in vain for the newest status. */
+class DetourTest {
+
+    private static final String EARLIER = "d1, opened";
+    private static final String LATER = "d1, closed";
+
+    private final GivenRun run = new GivenRun();
+
+    private static State state(String row, String... retried) {
+        return new State(
+                Map.of(
+                        "topic doors", topic(EARLIER, LATER),
+                        "topic doors-retry", topic(retried),
+                        "table status", Place.stored(List.of(row))),
+                true);
+    }
+
+    private static Place topic(String... messages) {
+        return new Place(Kind.MESSAGES, messages.length, List.of(messages), 0);
+    }
+
+    private Judgment judgment() {
+        return Judge.of(run.conclusions().evidence(), false);
+    }
+
+    @BeforeEach
+    void waitInVain() {
+        run.usualState = state("d1, CLOSED");
+        run.waits = GivenRun.waits(Waits.End.RAN_OUT);
+    }
+
+    @Test
+    void messageThatComesBackAndOverwritesALaterMessageIsAFind() {
+        run.state = state("d1, OPENED", EARLIER);
+
+        assertThat(judgment().isFind()).isTrue();
+        assertThat(FindKind.of(run.conclusions().withoutUnaskedWork())).isEqualTo(FindKind.REORDERED);
+        assertThat(run.conclusions().detour()).hasValue("topic doors-retry");
+    }
+
+    @Test
+    void laterMessageThatLiesAsideExplainsTheOlderValue() {
+        run.state = state("d1, OPENED", LATER);
+        assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
+
+        run.state = state("d1, OPENED", EARLIER, LATER);
+        assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
+    }
+
+    @Test
+    void statusOfAFailureIsNoWrongOrder() {
+        run.state = state("d1, FAILED", EARLIER);
+
+        assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
+    }
+
+    @Test
+    void missingWorkCanStillLieAside() {
+        run.state = state("d1, OPENED", EARLIER);
+        run.insertSeconds = List.of(1);
+
+        assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
+    }
+}
