@@ -154,6 +154,7 @@ record UndoneWork(Course course) {
                         && work.substring(work.indexOf(' ') + 1).equals(subject));
     }
 
+    /** A killed application cannot react to its failed call. */
     private Optional<Mechanism> failedCallIsDropped() {
         boolean isGone = course.message()
                 .filter(message -> message.isFinished() || message.isDropped())
@@ -161,7 +162,7 @@ record UndoneWork(Course course) {
         return course.failed()
                 .times()
                 .hits()
-                .filter(hit -> hasServers() || hit.call().role() != RequestRole.SENDS)
+                .filter(hit -> !hit.strikesApplication() && (hasServers() || hit.call().role() != RequestRole.SENDS))
                 .filter(hit -> isMissing(hit)
                         || (isGone && hit.failsCall() && course.newValue().isEmpty()))
                 .findFirst()
@@ -185,7 +186,6 @@ record UndoneWork(Course course) {
         boolean lacksMessages =
                 course.failed().askedWorkLeft().stream().anyMatch(work -> work.matches("(topic|queue) .*"));
         return hit.precedesWrite()
-                && !hit.strikesApplication()
                 && !hit.isOnlyOvertaken()
                 && (hit.call().role() == RequestRole.SENDS
                         ? lacksMessages
