@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -143,7 +142,7 @@ final class UndeclaredRun implements CollectingRun, RunningClusters.Watcher, Aut
     /** {@return the advice before the statements that inject the faults of a find} */
     synchronized String repetition() {
         return "To repeat it, run a plain test"
-                + settings.stream().map(setting -> " with -D" + setting).collect(Collectors.joining())
+                + (settings.isEmpty() ? "" : " with -D" + String.join(" -D", settings))
                 + ", import " + imports + ", and add these lines as soon as the servers run:\n\nWorld world = "
                 + worldCode + ";\n";
     }
