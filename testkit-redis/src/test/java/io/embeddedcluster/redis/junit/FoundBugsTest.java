@@ -140,8 +140,7 @@ class FoundBugsTest {
     static class RaceTestCase extends Shop {
         private static final AtomicInteger ERRORS = new AtomicInteger();
 
-        /** A failure of every second run needs dozens of runs, and a case gets only half of the time for them. */
-        @ExploreTest(seconds = 200)
+        @ExploreTest
         void test(RedisCluster redis) {
             List<String> open = new CopyOnWriteArrayList<>(ORDERS);
             every(
