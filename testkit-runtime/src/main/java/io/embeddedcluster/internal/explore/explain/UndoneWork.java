@@ -162,7 +162,8 @@ record UndoneWork(Course course) {
         return course.failed()
                 .times()
                 .hits()
-                .filter(hit -> !hit.strikesApplication() && (hasServers() || hit.call().role() != RequestRole.SENDS))
+                .filter(hit ->
+                        !hit.strikesApplication() && (hasServers() || hit.call().role() != RequestRole.SENDS))
                 .filter(hit -> isMissing(hit)
                         || (isGone && hit.failsCall() && course.newValue().isEmpty()))
                 .findFirst()
