@@ -34,6 +34,8 @@ public final class FailedTest {
     /** A difference beside which the other differences say nothing, because the fault or the failed call explains them. */
     private final Optional<Difference> decisive;
 
+    private final Optional<String> detour;
+
     private FailedTest(RunRecord run, FailureRecord record) {
         this.run = run;
         this.record = record;
@@ -42,7 +44,9 @@ public final class FailedTest {
         input = new TestInput(run.usual(), record.sends(), record.test().hasInstances());
         lastWait = record.waits().endBefore(thrown.line(), run.fired().size());
         missingWork = MissingWork.of(run);
-        differences = new UsualState(run.usual().states()).differences(run.state());
+        UsualState usual = new UsualState(run.usual().states());
+        differences = usual.differences(run.state());
+        detour = detourBeside(usual);
         decisive = lossOfData()
                 .map(fault -> new EmptyServer(
                                 record.steps(),
@@ -102,22 +106,23 @@ public final class FailedTest {
 
     /** A moved message does not excuse a failure if it has come back and has done harm. */
     private List<Difference> withoutDetour() {
-        return detour().isEmpty()
+        return detour.isEmpty()
                 ? differences
                 : differences.stream()
                         .filter(each -> each.harm() != Difference.Harm.MOVED)
                         .toList();
     }
 
-    /**
-     * {@return a place, such as a retry topic, in which the earlier message of the {@link #reordering} has waited before it overwrote the later message}
-     * If the later message lies aside too, the older value shows only that its work is not done.
-     */
+    /** {@return a place, such as a retry topic, in which the earlier message of the {@link #reordering} has waited before it overwrote the later message} */
     public Optional<String> detour() {
+        return detour;
+    }
+
+    /** If the later message lies aside too, the older value shows only that its work is not done. */
+    private Optional<String> detourBeside(UsualState usual) {
         if (!missingWork.isEmpty() || differences.stream().noneMatch(each -> each.harm() == Difference.Harm.MOVED)) {
             return Optional.empty();
         }
-        UsualState usual = new UsualState(run.usual().states());
         return reordering()
                 .filter(pair -> pair.hasLeftOlderValue()
                         && usual.placeAside(run.state(), pair.later()).isEmpty())
