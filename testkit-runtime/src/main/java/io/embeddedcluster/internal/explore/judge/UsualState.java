@@ -43,8 +43,7 @@ public record UsualState(List<State> samples) {
     public List<Difference> differences(State state, Set<String> withLessInput, LongUnaryOperator share) {
         boolean hasStores = state.hasStores() && samples.stream().allMatch(State::hasStores);
         UnaryOperator<String> naming = naming();
-        List<Map<String, Place>> usual =
-                samples.stream().map(sample -> places(sample, naming)).toList();
+        List<Map<String, Place>> usual = placesOfSamples(naming);
         List<String> excused = withLessInput.stream().map(naming).toList();
         Map<String, Place> own = places(state, naming);
         Map<String, Place> all = new TreeMap<>(own);
@@ -53,14 +52,8 @@ public record UsualState(List<State> samples) {
                 .filter(place -> hasStores || place.getValue().kind() != Kind.STORED)
                 .flatMap(place -> {
                     String name = place.getKey();
-                    Place empty = new Place(place.getValue().kind(), 0, List.of(), 0);
-                    return compare(
-                                    name,
-                                    own.getOrDefault(name, empty),
-                                    usual.stream()
-                                            .map(sample -> sample.getOrDefault(name, empty))
-                                            .toList(),
-                                    share)
+                    Kind kind = place.getValue().kind();
+                    return compare(name, own.getOrDefault(name, empty(kind)), named(name, kind, usual), share)
                             .filter(each -> each.harm() != Difference.Harm.LOST || !excused.contains(name));
                 })
                 .sorted(Comparator.comparing(Difference::harm))
@@ -68,20 +61,39 @@ public record UsualState(List<State> samples) {
                 .toList();
     }
 
-    /** {@return a topic or queue that has this message, and that gets no message without faults} */
+    /** {@return a topic or queue in which this message lies aside} */
     Optional<String> placeAside(State state, String message) {
         UnaryOperator<String> naming = naming();
-        Set<String> used = samples.stream()
-                .flatMap(sample -> sample.places().entrySet().stream())
-                .filter(place -> place.getValue().count() > 0)
-                .map(place -> naming.apply(place.getKey()))
-                .collect(Collectors.toSet());
+        List<Map<String, Place>> usual = placesOfSamples(naming);
         return state.places().entrySet().stream()
-                .filter(place -> place.getValue().kind() == Kind.MESSAGES
-                        && place.getValue().values().contains(message)
-                        && !used.contains(naming.apply(place.getKey())))
+                .filter(place -> {
+                    Place own = place.getValue();
+                    return own.values().contains(message)
+                            && liesAside(own, named(naming.apply(place.getKey()), own.kind(), usual));
+                })
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
+    }
+
+    /** A message lies aside in a topic or queue that gets no message without faults. A queue whose messages have expired only delays a retry. */
+    private static boolean liesAside(Place own, List<Place> usual) {
+        return own.kind() == Kind.MESSAGES
+                && own.expiredCount() < own.count()
+                && usual.stream().allMatch(place -> place.count() == 0);
+    }
+
+    private static List<Place> named(String name, Kind kind, List<Map<String, Place>> usual) {
+        return usual.stream()
+                .map(sample -> sample.getOrDefault(name, empty(kind)))
+                .toList();
+    }
+
+    private static Place empty(Kind kind) {
+        return new Place(kind, 0, List.of(), 0);
+    }
+
+    private List<Map<String, Place>> placesOfSamples(UnaryOperator<String> naming) {
+        return samples.stream().map(sample -> places(sample, naming)).toList();
     }
 
     private UnaryOperator<String> naming() {
@@ -99,8 +111,7 @@ public record UsualState(List<State> samples) {
             return Stream.empty();
         }
         if (usualCount == 0 && own.kind() == Kind.MESSAGES) {
-            // An expired message no longer lies aside. Such a queue only delays a retry.
-            return own.expiredCount() < own.count() ? ofCounts(name, own, 0) : Stream.empty();
+            return liesAside(own, usual) ? ofCounts(name, own, 0) : Stream.empty();
         }
         Stream<Difference> stuck = own.waitingCount() > 0 && usual.stream().allMatch(place -> place.waitingCount() == 0)
                 ? Stream.of(new Difference(

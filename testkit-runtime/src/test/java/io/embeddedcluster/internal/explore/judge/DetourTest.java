@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.State.Kind;
 import io.embeddedcluster.internal.explore.record.State.Place;
 import io.embeddedcluster.internal.explore.record.Waits;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,16 @@ class DetourTest {
         assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
 
         run.state = state("d1, OPENED", EARLIER, LATER);
+        assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
+    }
+
+    @Test
+    void queueThatOnlyDelaysTheEarlierMessageDoesNotExplainAnotherMovedMessage() {
+        Map<String, Place> places =
+                new HashMap<>(state("d1, OPENED", "d2, opened").places());
+        places.put("queue delay", new Place(Kind.MESSAGES, 1, List.of(EARLIER), 0, 1));
+        run.state = new State(places, true);
+
         assertThat(judgment()).isEqualTo(Judgment.DIVERTED);
     }
 
