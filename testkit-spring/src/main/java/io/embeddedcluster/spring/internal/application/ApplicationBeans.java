@@ -45,6 +45,10 @@ final class ApplicationBeans {
         return testClass;
     }
 
+    TestSources ofTests() {
+        return ofTests;
+    }
+
     ListenerContainers containers() {
         return new ListenerContainers(context, ofTests);
     }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -22,16 +23,19 @@ import org.springframework.test.context.TestContext;
 final class SpringApplication extends HostedApplication {
     private final TestContext test;
 
+    /** To tell the beans apart, Spring reads the annotations of all beans, and each run of an exploration asks many times. */
+    private volatile @Nullable ApplicationBeans lastBeans;
+
     SpringApplication(TestContext test) {
         this.test = test;
     }
 
     private ListenerContainers containers() {
-        return new ListenerContainers(test.getApplicationContext(), ofTests());
+        return beans().containers();
     }
 
     private TestSources ofTests() {
-        return new TestSources(test.getApplicationContext(), test.getTestClass());
+        return beans().ofTests();
     }
 
     @Override
@@ -69,7 +73,13 @@ final class SpringApplication extends HostedApplication {
     }
 
     private ApplicationBeans beans() {
-        return new ApplicationBeans((ConfigurableApplicationContext) test.getApplicationContext(), test.getTestClass());
+        ApplicationContext context = test.getApplicationContext();
+        ApplicationBeans beans = lastBeans;
+        if (beans == null || !beans.context().equals(context)) {
+            beans = new ApplicationBeans((ConfigurableApplicationContext) context, test.getTestClass());
+            lastBeans = beans;
+        }
+        return beans;
     }
 
     @Override

@@ -3,21 +3,13 @@ package io.embeddedcluster.spring.internal.application;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.lang.annotation.Annotation;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.WeakHashMap;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /** Separates the beans that only serve the tests from the beans of the application. */
 final class TestSources {
-
-    /** Spring reads the annotations of all beans to find these classes, and each run of an exploration asks many times. */
-    private static final Map<ApplicationContext, List<Class<?>>> CONFIGURATIONS =
-            Collections.synchronizedMap(new WeakHashMap<>());
-
     private final Class<?> testClass;
     private final boolean isApplicationElsewhere;
 
@@ -26,23 +18,17 @@ final class TestSources {
 
     TestSources(ApplicationContext context, Class<?> testClass) {
         this.testClass = testClass;
-        List<Class<?>> configurations = configurationsOf(context);
+        List<Class<?>> configurations =
+                ClusterBeans.firstType("org.springframework.boot.SpringBootConfiguration").stream()
+                        .flatMap(annotation ->
+                                context
+                                        .getBeansWithAnnotation(annotation.asSubclass(Annotation.class))
+                                        .values()
+                                        .stream())
+                        .<Class<?>>map(Object::getClass)
+                        .toList();
         this.isApplicationElsewhere = !configurations.stream().allMatch(this::isBesideTest);
         this.isApplicationOutsideOfHelpers = !configurations.stream().allMatch(this::isTestCode);
-    }
-
-    private static List<Class<?>> configurationsOf(ApplicationContext context) {
-        List<Class<?>> known = CONFIGURATIONS.get(context);
-        if (known != null) {
-            return known;
-        }
-        List<Class<?>> found = ClusterBeans.firstType("org.springframework.boot.SpringBootConfiguration").stream()
-                .flatMap(annotation ->
-                        context.getBeansWithAnnotation(annotation.asSubclass(Annotation.class)).values().stream())
-                .<Class<?>>map(Object::getClass)
-                .toList();
-        CONFIGURATIONS.put(context, found);
-        return found;
     }
 
     /** {@return whether a class comes from the sources of the tests or of their helpers, although the application has other sources} */
