@@ -596,12 +596,13 @@
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <!-- Tests wait more than they compute, so several classes run at a time. A class that needs the JVM for itself is
-                   @Isolated. -->
+                   @Isolated. Without max-pool-size, JUnit begins a further class whenever a test waits for a future. -->
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.parallelism}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${test.parallelism}
               </configurationParameters>
             </properties>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
