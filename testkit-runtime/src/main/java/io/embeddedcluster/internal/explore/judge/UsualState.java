@@ -53,7 +53,7 @@ public record UsualState(List<State> samples) {
                 .flatMap(place -> {
                     String name = place.getKey();
                     Kind kind = place.getValue().kind();
-                    return compare(name, own.getOrDefault(name, empty(kind)), named(name, kind, usual), share)
+                    return compare(name, own.getOrDefault(name, empty(kind)), inEachSample(name, kind, usual), share)
                             .filter(each -> each.harm() != Difference.Harm.LOST || !excused.contains(name));
                 })
                 .sorted(Comparator.comparing(Difference::harm))
@@ -69,7 +69,7 @@ public record UsualState(List<State> samples) {
                 .filter(place -> {
                     Place own = place.getValue();
                     return own.values().contains(message)
-                            && liesAside(own, named(naming.apply(place.getKey()), own.kind(), usual));
+                            && liesAside(own, inEachSample(naming.apply(place.getKey()), own.kind(), usual));
                 })
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
@@ -82,7 +82,7 @@ public record UsualState(List<State> samples) {
                 && usual.stream().allMatch(place -> place.count() == 0);
     }
 
-    private static List<Place> named(String name, Kind kind, List<Map<String, Place>> usual) {
+    private static List<Place> inEachSample(String name, Kind kind, List<Map<String, Place>> usual) {
         return usual.stream()
                 .map(sample -> sample.getOrDefault(name, empty(kind)))
                 .toList();
