@@ -23,31 +23,23 @@ import org.springframework.test.context.TestContext;
 final class SpringApplication extends HostedApplication {
     private final TestContext test;
 
-    /** To tell the beans apart, Spring reads the annotations of all beans, and each run of an exploration asks many times. */
+    /** A new {@link ApplicationBeans} reads the annotations of all beans. Each run of an exploration needs the beans many times. */
     private volatile @Nullable ApplicationBeans lastBeans;
 
     SpringApplication(TestContext test) {
         this.test = test;
     }
 
-    private ListenerContainers containers() {
-        return beans().containers();
-    }
-
-    private TestSources ofTests() {
-        return beans().ofTests();
-    }
-
     @Override
     public Optional<String> obstacle() {
         return Optional.of(
                         "the context has no listener container for Kafka, RabbitMQ or JMS that the testkit can stop; it leaves out the listeners of tests and of Spring Cloud Stream")
-                .filter(any -> containers().ofApplication().isEmpty());
+                .filter(any -> beans().containers().ofApplication().isEmpty());
     }
 
     @Override
     public boolean hasOnlyListenersOfTest() {
-        ListenerContainers containers = containers();
+        ListenerContainers containers = beans().containers();
         return !containers.all().isEmpty() && containers.ofApplication().isEmpty();
     }
 
@@ -58,7 +50,7 @@ final class SpringApplication extends HostedApplication {
     }
 
     private Runnable killListeners(boolean dropsUnsentRecords) {
-        ListenerContainers containers = containers();
+        ListenerContainers containers = beans().containers();
         List<Lifecycle> running =
                 containers.ofApplication().stream().filter(Lifecycle::isRunning).toList();
         ListenerKill.stop(
@@ -130,7 +122,7 @@ final class SpringApplication extends HostedApplication {
     @Override
     public Set<String> classNames() {
         ApplicationContext context = test.getApplicationContext();
-        TestSources ofTests = ofTests();
+        TestSources ofTests = beans().ofTests();
         return Stream.of(context.getBeanDefinitionNames())
                 .flatMap(name ->
                         Stream.<Class<?>>iterate(context.getType(name, false), Objects::nonNull, Class::getSuperclass))
@@ -142,12 +134,12 @@ final class SpringApplication extends HostedApplication {
 
     @Override
     public boolean hasOwnSources() {
-        return ofTests().have(test.getTestClass());
+        return beans().ofTests().have(test.getTestClass());
     }
 
     @Override
     public Set<String> sourcesOfTest() {
-        ListenerContainers containers = containers();
+        ListenerContainers containers = beans().containers();
         List<String> ofApplication = containers.ofApplication().stream()
                 .flatMap(ListenerContainers::sourcesOf)
                 .toList();
