@@ -38,6 +38,8 @@ class JsonSchemaTest {
             {type:integer}                                  | {type:[number,'null']}                           |
             {enum:[a,1]}                                    | {enum:[a,b,1.0]}                                 |
             {minimum:1,maxLength:5,multipleOf:4}            | {minimum:0,maxLength:6,multipleOf:2}             |
+            {type:number,multipleOf:10}                     | {type:number}                                    |
+            {type:number}                                   | {type:number,multipleOf:10}                      | #/multipleOf
             {type:string,pattern:a,title:one}               | {type:string,title:other}                        |
             {type:string}                                   | {oneOf:[{type:'null'},{type:string}]}            |
             {oneOf:[{type:'null'},{type:integer}]}          | {oneOf:[{type:'null'},{type:number}]}            |

@@ -42,14 +42,16 @@ final class ValueRules {
             case "pattern" -> Optional.of(read.equals(written));
             case "uniqueItems" -> Optional.of(!read.booleanValue() || written.booleanValue());
             case "multipleOf" ->
-                Optional.of(written.isNumber() && isMultiple(written.decimalValue(), read.decimalValue()));
+                Optional.of(!read.isNumber()
+                        || (written.isNumber() && isMultiple(written.decimalValue(), read.decimalValue())));
             default -> Optional.empty();
         };
     }
 
     /** The division of numbers with very different exponents would take minutes. */
     private static boolean isMultiple(BigDecimal number, BigDecimal divisor) {
-        return Math.abs((long) number.scale() - divisor.scale()) <= 1_000
+        return divisor.signum() != 0
+                && Math.abs((long) number.scale() - divisor.scale()) <= 1_000
                 && number.remainder(divisor).signum() == 0;
     }
 
