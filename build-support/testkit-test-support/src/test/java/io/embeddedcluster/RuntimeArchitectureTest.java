@@ -25,6 +25,7 @@ import io.embeddedcluster.internal.explore.run.hold.TestWaits;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.explore.run.way.Calibration;
 import io.embeddedcluster.internal.explore.run.way.Way;
+import io.embeddedcluster.internal.host.UnpausedTime;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -158,7 +159,8 @@ class RuntimeArchitectureTest extends ModuleRules {
                         "..internal.rest",
                         "..internal.source",
                         "..internal.application")
-                .or(belongToAnyOf(Polling.class, Wakeups.class, World.class, TrustedCertificate.class))
+                .or(belongToAnyOf(
+                        Polling.class, UnpausedTime.class, Wakeups.class, World.class, TrustedCertificate.class))
                 .or(simpleName("Deadline"))
                 .or(simpleName("CurePage"));
     }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.application;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.host.UnpausedTime;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.InstanceFactory;
@@ -169,7 +170,7 @@ final class Incarnation {
      * harmful thread is left then, this method calls {@code close()} again. Returns whether the first call has returned in time.
      */
     boolean force() {
-        long deadlineNanos = System.nanoTime() + FORCE_LIMIT.toNanos();
+        long deadlineNanos = UnpausedTime.nanos() + FORCE_LIMIT.toNanos();
         CompletableFuture<?> first = close();
         boolean isCutShort = interruptUntilDone(first, deadlineNanos);
         for (int count = 1; isCutShort && count < MOST_CLOSE_CALLS && hasHarmfulThread(); count++) {
@@ -197,7 +198,7 @@ final class Incarnation {
     /** {@return whether the call of {@code close()} has ended, and was interrupted before} */
     private boolean interruptUntilDone(CompletableFuture<?> closing, long deadlineNanos) {
         boolean wasInterrupted = false;
-        for (int round = 1; deadlineNanos - System.nanoTime() > 0; round++) {
+        for (int round = 1; deadlineNanos - UnpausedTime.nanos() > 0; round++) {
             boolean isDone = Polling.awaitAny(threads.getName() + " has ended", BETWEEN_INTERRUPTS, closing);
             threads.interruptBeside(CLOSE);
             if (isDone) {

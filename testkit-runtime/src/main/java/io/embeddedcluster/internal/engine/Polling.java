@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine;
 
+import io.embeddedcluster.internal.host.UnpausedTime;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 
 /**
- * Waits in real time until a condition is true. The waiting thread itself evaluates the condition: at once, a millisecond after each event of
+ * Waits in {@link UnpausedTime} until a condition is true. The waiting thread itself evaluates the condition: at once, a millisecond after each event of
  * {@link Wakeups}, and after a pause without events. No pause lasts beyond the deadline.
  * With skipped time, each wake-up costs processor time, and idle time costs nothing. So the events lead, and not the pauses.
  *
@@ -87,10 +88,10 @@ public final class Polling {
     /** As {@link #ask}, for an expensive question: the pause is fixed, and events do not shorten it. */
     public static <T> T askEvery(
             Duration pause, String what, Duration timeout, Supplier<T> question, Predicate<T> isGood) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        long deadlineNanos = UnpausedTime.nanos() + timeout.toNanos();
         T answer = question.get();
-        while (!isGood.test(answer) && deadlineNanos - System.nanoTime() > 0) {
-            sleep(what, Math.min(pause.toNanos(), deadlineNanos - System.nanoTime()));
+        while (!isGood.test(answer) && deadlineNanos - UnpausedTime.nanos() > 0) {
+            sleep(what, Math.min(pause.toNanos(), deadlineNanos - UnpausedTime.nanos()));
             answer = question.get();
         }
         return answer;
@@ -103,19 +104,19 @@ public final class Polling {
     /** A pause counts from the start of its question, so a question that waits itself, such as the poll of a consumer, is not slowed down. */
     private static <T> T repeat(
             String what, Duration timeout, Supplier<T> question, Predicate<T> isGood, ToLongBiFunction<T, Long> pause) {
-        long startNanos = System.nanoTime();
+        long startNanos = UnpausedTime.nanos();
         long deadlineNanos = startNanos + timeout.toNanos();
         while (true) {
             CountDownLatch event = Wakeups.next();
-            long askedNanos = System.nanoTime();
+            long askedNanos = UnpausedTime.nanos();
             T answer = question.get();
-            if (isGood.test(answer) || deadlineNanos - System.nanoTime() <= 0) {
+            if (isGood.test(answer) || deadlineNanos - UnpausedTime.nanos() <= 0) {
                 return answer;
             }
             long pauseNanos = Math.min(pause.applyAsLong(answer, askedNanos - startNanos), deadlineNanos - askedNanos);
-            long restNanos = askedNanos + pauseNanos - System.nanoTime();
+            long restNanos = askedNanos + pauseNanos - UnpausedTime.nanos();
             if (restNanos <= SHORTEST_PAUSE_NANOS || awaitLatch(what, event, restNanos)) {
-                sleep(what, Math.min(SHORTEST_PAUSE_NANOS, deadlineNanos - System.nanoTime()));
+                sleep(what, Math.min(SHORTEST_PAUSE_NANOS, deadlineNanos - UnpausedTime.nanos()));
             }
         }
     }
@@ -126,8 +127,14 @@ public final class Polling {
     }
 
     private static boolean awaitLatch(String what, CountDownLatch latch, long nanos) {
+        long deadlineNanos = UnpausedTime.nanos() + nanos;
         try {
-            return latch.await(nanos, TimeUnit.NANOSECONDS);
+            while (!latch.await(UnpausedTime.nanosToBlock(deadlineNanos), TimeUnit.NANOSECONDS)) {
+                if (deadlineNanos - UnpausedTime.nanos() <= 0) {
+                    return false;
+                }
+            }
+            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EngineException("interrupted while waiting until " + what, e);

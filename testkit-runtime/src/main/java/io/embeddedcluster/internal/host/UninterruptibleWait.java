@@ -14,25 +14,29 @@ public final class UninterruptibleWait {
 
     private UninterruptibleWait() {}
 
-    /** Returns whether the latch reached zero within the limit. After an interrupt, the time starts again. */
+    /** Returns whether the latch reached zero within the limit. */
     public static boolean on(CountDownLatch latch, Duration limit) {
-        return uninterrupted(() -> latch.await(limit.toNanos(), TimeUnit.NANOSECONDS));
+        return uninterrupted(limit, nanos -> latch.await(nanos, TimeUnit.NANOSECONDS));
     }
 
-    /** Returns whether the thread ended within the limit. After an interrupt, the time starts again. */
+    /** Returns whether the thread ended within the limit. */
     public static boolean onEndOf(Thread thread, Duration limit) {
-        return uninterrupted(() -> {
-            thread.join(limit.toMillis());
+        return uninterrupted(limit, nanos -> {
+            TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
             return !thread.isAlive();
         });
     }
 
-    private static boolean uninterrupted(Wait wait) {
+    private static boolean uninterrupted(Duration limit, Wait wait) {
+        long deadlineNanos = UnpausedTime.nanos() + limit.toNanos();
         boolean isInterrupted = false;
         try {
             while (true) {
                 try {
-                    return wait.await();
+                    boolean isDone = wait.await(UnpausedTime.nanosToBlock(deadlineNanos));
+                    if (isDone || deadlineNanos - UnpausedTime.nanos() <= 0) {
+                        return isDone;
+                    }
                 } catch (InterruptedException e) {
                     isInterrupted = true;
                 }
@@ -46,6 +50,6 @@ public final class UninterruptibleWait {
 
     private interface Wait {
 
-        boolean await() throws InterruptedException;
+        boolean await(long nanos) throws InterruptedException;
     }
 }

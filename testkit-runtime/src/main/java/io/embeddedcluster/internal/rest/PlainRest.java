@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.rest;
 
+import io.embeddedcluster.internal.host.UnpausedTime;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.world.Await;
@@ -12,6 +13,8 @@ public final class PlainRest {
 
     private final Moments moments;
     private volatile long faultNanos = System.nanoTime();
+    private long lastActivityNanos = faultNanos;
+    private long restBeginNanos = UnpausedTime.nanos();
 
     private PlainRest(Moments moments) {
         this.moments = moments;
@@ -33,8 +36,18 @@ public final class PlainRest {
                                 member.active().hasAction() || !member.target().hasRecovered())) {
                     faultNanos = nowNanos;
                 }
-                return nowNanos - Math.max(faultNanos, progress.lastUntil(nowNanos)) >= restNanos && moments.areBack(0);
+                return nanosSince(Math.max(faultNanos, progress.lastUntil(nowNanos))) >= restNanos
+                        && moments.areBack(0);
             });
         }
+    }
+
+    /** An application that stands at a breakpoint does not rest. So the rest counts in unpaused time, from the first sight of the last activity. */
+    private long nanosSince(long activityNanos) {
+        if (activityNanos != lastActivityNanos) {
+            lastActivityNanos = activityNanos;
+            restBeginNanos = UnpausedTime.nanos();
+        }
+        return UnpausedTime.nanos() - restBeginNanos;
     }
 }

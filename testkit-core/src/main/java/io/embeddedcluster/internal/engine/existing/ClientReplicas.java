@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.engine.admin.Replicas;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility;
+import io.embeddedcluster.internal.host.UnpausedTime;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,9 +100,9 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         consumer.assign(List.of(partition));
         consumer.seekToBeginning(List.of(partition));
-        long deadline = System.nanoTime() + READ_LIMIT.toNanos();
+        long deadline = UnpausedTime.nanos() + READ_LIMIT.toNanos();
         while (consumer.position(partition) < end) {
-            if (System.nanoTime() - deadline > 0) {
+            if (UnpausedTime.nanos() - deadline > 0) {
                 throw new EngineException(
                         "cannot read " + partition + " up to offset " + end + " within " + DurationText.of(READ_LIMIT));
             }

@@ -4,6 +4,7 @@ import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.config.WrongInputException;
+import io.embeddedcluster.internal.host.UnpausedTime;
 import io.embeddedcluster.internal.host.live.HostPort;
 import java.time.Duration;
 import java.util.Collection;
@@ -211,9 +212,9 @@ final class ServedBroker {
                 assignment.complete(partitions);
             }
         });
-        long beginNanos = System.nanoTime();
+        long beginNanos = UnpausedTime.nanos();
         while (!assignment.isDone()) {
-            if (System.nanoTime() - beginNanos > ASSIGNMENT_LIMIT.toNanos()) {
+            if (UnpausedTime.nanos() - beginNanos > ASSIGNMENT_LIMIT.toNanos()) {
                 throw new IllegalStateException("the consumer has got no partitions of " + List.of(names) + " within "
                         + ASSIGNMENT_LIMIT.toSeconds() + " s");
             }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.Clock;
+import io.embeddedcluster.internal.host.UnpausedTime;
 import io.embeddedcluster.internal.journal.Stalls;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.netty.channel.EventLoop;
@@ -29,6 +30,9 @@ final class ClusterClock implements Clock {
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
     private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(MAX_STEP_MILLIS);
 
+    /** A worker has no debugger, and its jumps must count. */
+    private static final boolean IS_WITNESS = !SkippedTime.isOn();
+
     private final EventLoop loop;
     private final Stalls stalls = new Stalls(System.nanoTime());
     private volatile Reading lastUpdate = new Reading(SkippedTime.realNanos(), -SkippedTime.skippedNanos());
@@ -36,6 +40,9 @@ final class ClusterClock implements Clock {
 
     ClusterClock(EventLoop loop) {
         this.loop = loop;
+        if (IS_WITNESS) {
+            UnpausedTime.addWitness();
+        }
         loop.execute(this::update);
     }
 
@@ -59,6 +66,7 @@ final class ClusterClock implements Clock {
         if (isStopped) {
             return;
         }
+        long unusedSignOfLife = UnpausedTime.nanos();
         long now = SkippedTime.realNanos();
         Reading reading = new Reading(now, lastUpdate.unskippedNanosAt(now));
         if (now - lastUpdate.realNanos() > MAX_STEP_NANOS) {
@@ -82,9 +90,12 @@ final class ClusterClock implements Clock {
         return stalls;
     }
 
-    /** Ends the updates, so real time adds no more cluster time. */
+    /** Ends the updates, so real time adds no more cluster time. The cluster calls this once. */
     void stop() {
         isStopped = true;
+        if (IS_WITNESS) {
+            UnpausedTime.removeWitness();
+        }
     }
 
     /** @param unskippedNanos cluster time minus all jumps of this JVM */
