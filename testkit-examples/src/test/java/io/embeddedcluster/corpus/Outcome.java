@@ -92,7 +92,7 @@ record Outcome(EngineExecutionResults results) {
     boolean hasFailedInChaos() {
         return failures().stream()
                 .flatMap(failure -> Stream.of(failure.getSuppressed()))
-                .anyMatch(note -> String.valueOf(note.getMessage()).contains("@ChaosTest(seed = "));
+                .anyMatch(note -> String.valueOf(note.getMessage()).contains("@ChaosTest(runs = 1, seed = "));
     }
 
     /** {@return the beginning of each reason why a run has failed or was aborted} */

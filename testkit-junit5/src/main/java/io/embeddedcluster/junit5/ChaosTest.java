@@ -37,9 +37,9 @@ public @interface ChaosTest {
     /** {@return how long each fault lasts, and the shortest pause after it, in milliseconds} */
     long everyMillis() default 300;
 
-    /** {@return the seed of a single run, to repeat its faults; with 0, there are as many runs as {@link #runs} says} */
+    /** {@return the seed of the faults of the first run, from which the seeds of the further runs follow; 0 for a random seed} */
     long seed() default 0;
 
-    /** {@return how long the reruns of a failed run may take in all, in seconds; with 0, or with a {@link #seed}, there are no reruns} */
+    /** {@return how long the reruns of a failed run may take in all, in seconds; with 0, or for a single run with a {@link #seed}, there are no reruns} */
     int shrinkSeconds() default 180;
 }

@@ -3,6 +3,8 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.Faults;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,41 @@ class ChaosTestTest {
     }
 
     @Test
+    void seedIsTheSeedOfTheFirstRunAndEachRunCanBeRepeatedAlone() {
+        DESCRIPTIONS.clear();
+        Runs.assertAllSucceeded(Runs.of(SeededTestCase.class), 3);
+        Runs.assertAllSucceeded(Runs.of(ThirdRunTestCase.class), 1);
+
+        assertThat(DESCRIPTIONS.subList(0, 3)).doesNotHaveDuplicates();
+        assertThat(DESCRIPTIONS.get(0)).contains("42");
+        assertThat(DESCRIPTIONS.get(3)).isEqualTo(DESCRIPTIONS.get(2));
+    }
+
+    private static void describeStorm(Cluster cluster) {
+        Fault storm = cluster.faults().active().get(0);
+        DESCRIPTIONS.add(storm.description());
+        cluster.await().until("a fault has fired", () -> storm.timesFired() > 0);
+    }
+
+    @EmbeddedCluster
+    static class SeededTestCase {
+
+        @ChaosTest(runs = 3, seed = 42, everyMillis = 5, faults = FaultKind.REFUSE)
+        void runs(Cluster cluster) {
+            describeStorm(cluster);
+        }
+    }
+
+    @EmbeddedCluster
+    static class ThirdRunTestCase {
+
+        @ChaosTest(runs = 1, seed = 44, everyMillis = 5, faults = FaultKind.REFUSE)
+        void runs(Cluster cluster) {
+            describeStorm(cluster);
+        }
+    }
+
+    @Test
     void aRunThatFailsSaysItsSeed() {
         EngineExecutionResults results = Runs.of(BadTestCase.class);
 
@@ -62,7 +99,7 @@ class ChaosTestTest {
         assertThat(failure).hasMessage("orders were lost");
         assertThat(failure.getSuppressed())
                 .extracting(Throwable::getMessage)
-                .anyMatch(message -> message.equals("To repeat the same faults: @ChaosTest(seed = 7L)"))
+                .anyMatch(message -> message.equals("To repeat the same faults: @ChaosTest(runs = 1, seed = 7L)"))
                 .anyMatch(message -> message.startsWith("To repeat this run with the same seed"));
         assertThat(results.testEvents().started().count()).isOne();
     }
@@ -70,7 +107,7 @@ class ChaosTestTest {
     @EmbeddedCluster
     static class BadTestCase {
 
-        @ChaosTest(runs = 5, seed = 7)
+        @ChaosTest(runs = 1, seed = 7)
         void loses(Cluster cluster) {
             throw new AssertionError("orders were lost");
         }

@@ -248,7 +248,7 @@ class ShrinkingTest {
     @EmbeddedCluster
     static class SwitchedOffTestCase {
 
-        @ChaosTest(seed = 7, everyMillis = 5, faults = REFUSE)
+        @ChaosTest(runs = 1, seed = 7, everyMillis = 5, faults = REFUSE)
         void withSeed(Cluster cluster) {
             failIfRefused(cluster);
         }

@@ -87,7 +87,8 @@ record ChaosRun(
             }
             world.check();
         } catch (Throwable failure) {
-            failure.addSuppressed(new Note("To repeat the same faults: @ChaosTest(seed = " + schedule.seed() + "L)"));
+            failure.addSuppressed(
+                    new Note("To repeat the same faults: @ChaosTest(runs = 1, seed = " + schedule.seed() + "L)"));
             warning.map(Note::new).ifPresent(failure::addSuppressed);
             throw failure;
         } finally {

@@ -33,17 +33,24 @@ public record ChaosSettings(
                 : Optional.empty();
     }
 
-    int runCount() {
-        return seed == 0 ? runs : 1;
-    }
-
+    /** A single run with a seed repeats a failure, which the testkit has shrunk already. */
     Duration shrinkLimit() {
-        return Duration.ofSeconds(seed == 0 ? shrinkSeconds : 0);
+        return Duration.ofSeconds(seed != 0 && runs == 1 ? 0 : shrinkSeconds);
     }
 
     /** Neighbouring seeds give unrelated schedules. */
     ChaosSchedule schedule(long clusterSeed, int runNumber) {
         return new ChaosSchedule(
-                seed == 0 ? clusterSeed + runNumber : seed, faults, applicationFaults, Optional.empty(), everyMillis);
+                seed == 0 ? clusterSeed + runNumber : seedOfRun(runNumber),
+                faults,
+                applicationFaults,
+                Optional.empty(),
+                everyMillis);
+    }
+
+    /** Leaves out 0, with which no annotation could repeat the run. */
+    private long seedOfRun(int runNumber) {
+        long counted = seed + runNumber - 1;
+        return seed < 0 && counted >= 0 ? counted + 1 : counted;
     }
 }

@@ -41,7 +41,7 @@ public abstract class ChaosTemplate implements FaultTemplate {
         Retries.repeatFailure(context);
         // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
         RunStart start = new RunStart(declarations, context);
-        ChaosReport report = ChaosReport.begin(context, settings.runCount());
+        ChaosReport report = ChaosReport.begin(context, settings.runs());
         Shrinking shrinking = new Shrinking(declarations, context, settings.shrinkLimit(), report::printAtEnd);
         return Stream.of(settings)
                 .mapMulti((test, junit) -> start.execute(
@@ -59,9 +59,9 @@ public abstract class ChaosTemplate implements FaultTemplate {
             Shrinking shrinking,
             Consumer<ChaosRun> junit) {
         FaultCounts counts = new FaultCounts(settings);
-        IntStream.rangeClosed(1, settings.runCount())
+        IntStream.rangeClosed(1, settings.runs())
                 .forEach(number -> junit.accept(new ChaosRun(
-                        "run " + number + " of " + settings.runCount(),
+                        "run " + number + " of " + settings.runs(),
                         settings.keepsException(),
                         start.warning(number),
                         seed -> settings.schedule(Retries.seed(template, number, seed), number),

@@ -21,7 +21,7 @@ final class FaultCounts {
     synchronized void passed(long faultCount, ExtensionContext run) {
         passedCount++;
         disturbedCount += faultCount > 0 ? 1 : 0;
-        if (passedCount < settings.runCount()) {
+        if (passedCount < settings.runs()) {
             return;
         }
         String result = disturbedCount + " of " + passedCount + " runs had a fault";
