@@ -3,7 +3,6 @@ package io.embeddedcluster.junit5;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.world.Lifetime;
-import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,11 +26,14 @@ final class ClusterRequests {
      */
     static Optional<ClusterRequest<Cluster>> at(ExtensionContext place, ExtensionContext usedBy) {
         List<ClusterRequest<Cluster>> requests = new ArrayList<>();
-        Optional<AnnotatedElement> element = place.getElement();
-        AnnotationSupport.findAnnotation(element, EmbeddedCluster.class)
-                .or(() -> ClusterRuns.clusterOf(place))
-                .ifPresent(annotation -> requests.add(
-                        new ClusterRequest.Annotated<>(KafkaSystem.INSTANCE, annotation, element.orElseThrow())));
+        KafkaSystem.INSTANCE
+                .annotatedAt(place)
+                .or(() -> ClusterRuns.clusterOf(place)
+                        .map(annotation -> new ClusterRequest.Annotated<>(
+                                KafkaSystem.INSTANCE,
+                                annotation,
+                                "@EmbeddedCluster on " + place.getRequiredTestMethod())))
+                .ifPresent(requests::add);
         if (place.getTestMethod().isEmpty()) {
             place.getTestClass().ifPresent(testClass -> requests.addAll(ofFields(testClass, usedBy)));
         }

@@ -3,6 +3,7 @@ package io.embeddedcluster.spring;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterOwner;
 import io.embeddedcluster.internal.junit.ClusterSystem;
+import io.embeddedcluster.internal.junit.InheritedAnnotation;
 import io.embeddedcluster.internal.junit.SystemExtension;
 import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.spring.internal.bean.SpringSystem;
@@ -11,7 +12,9 @@ import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -49,29 +52,30 @@ final class DeclaredClusters {
                     throw refusal(name + " on " + method, system.annotation());
                 });
         beans.requireNoOtherDeclaration(testClass);
-        Class<?> place = placeOf(system.annotation(), testClass);
-        return AnnotationSupport.findAnnotation(place, system.annotation()).map(annotation -> {
-            if (system.lifetime(annotation) != Lifetime.CLASS) {
-                throw new ExtensionConfigurationException(
-                        name + " on " + place + ": lifetime " + system.lifetime(annotation)
-                                + " in a Spring test, whose cluster lives as long as the application context (expected: no lifetime; @DirtiesContext closes both)");
-            }
-            ClusterDefaults defaults = system.parameters().readFromJvm();
-            return new ContextSystem<>(
-                    (SpringSystem<C>) beans,
-                    system.spec(annotation, defaults),
-                    seed -> system.spec(annotation, defaults.seed() == 0 ? defaults.withSeed(seed) : defaults));
-        });
+        return InheritedAnnotation.find(system.annotation(), places(system.annotation(), testClass))
+                .map(found -> {
+                    A annotation = found.value();
+                    if (system.lifetime(annotation) != Lifetime.CLASS) {
+                        throw new ExtensionConfigurationException(
+                                found + ": lifetime " + system.lifetime(annotation)
+                                        + " in a Spring test, whose cluster lives as long as the application context (expected: no lifetime; @DirtiesContext closes both)");
+                    }
+                    ClusterDefaults defaults = system.parameters().readFromJvm();
+                    return new ContextSystem<>(
+                            (SpringSystem<C>) beans,
+                            system.spec(annotation, defaults),
+                            seed -> system.spec(annotation, defaults.seed() == 0 ? defaults.withSeed(seed) : defaults));
+                });
     }
 
-    /** {@return the class with the annotation that applies to a test class: the class itself, or the nearest enclosing class} */
-    private static Class<?> placeOf(Class<? extends Annotation> annotation, Class<?> testClass) {
-        Class<?> place = testClass;
-        while (!AnnotationSupport.isAnnotated(place, annotation)
-                && AnnotationSupport.isAnnotated(place, Nested.class)) {
-            place = place.getEnclosingClass();
-        }
-        return place;
+    /** {@return the nearest class with the annotation, which can be the test class itself, and the classes around it} */
+    private static List<Class<?>> places(Class<? extends Annotation> annotation, Class<?> testClass) {
+        return Stream.<Class<?>>iterate(
+                        testClass,
+                        Objects::nonNull,
+                        place -> AnnotationSupport.isAnnotated(place, Nested.class) ? place.getEnclosingClass() : null)
+                .dropWhile(place -> !AnnotationSupport.isAnnotated(place, annotation))
+                .toList();
     }
 
     /** {@return the exception for a declaration that is not on the class} */

@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
@@ -44,7 +43,7 @@ public interface ClusterRequest<C extends RunningCluster> {
 
     /** An annotation, on a class or a method. */
     record Annotated<A extends Annotation, C extends RunningCluster>(
-            ClusterSystem<A, C> system, A annotation, AnnotatedElement element) implements ClusterRequest<C> {
+            ClusterSystem<A, C> system, A annotation, String description) implements ClusterRequest<C> {
 
         @Override
         public Lifetime lifetime() {
@@ -93,7 +92,7 @@ public interface ClusterRequest<C extends RunningCluster> {
 
         @Override
         public String toString() {
-            return "@" + system.annotation().getSimpleName() + " on " + element;
+            return description;
         }
     }
 }

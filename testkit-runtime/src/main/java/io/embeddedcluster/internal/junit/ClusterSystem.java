@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Describes a system, such as Kafka, to the extension: its annotations, its configuration parameters, and what it injects. The
@@ -97,9 +96,14 @@ public interface ClusterSystem<A extends Annotation, C extends RunningCluster> {
      * @throws ExtensionConfigurationException if the place declares several clusters
      */
     default Optional<ClusterRequest<C>> requestAt(ExtensionContext place, ExtensionContext usedBy) {
-        return place.getElement()
-                .flatMap(element -> AnnotationSupport.findAnnotation(element, annotation())
-                        .map(annotation -> new ClusterRequest.Annotated<>(this, annotation, element)));
+        return annotatedAt(place);
+    }
+
+    /** As {@link #requestAt}, for the annotation alone. It inherits from the annotations of base classes and enclosing classes. */
+    default Optional<ClusterRequest<C>> annotatedAt(ExtensionContext place) {
+        return InheritedAnnotation.find(
+                        annotation(), TestAnnotations.placesAround(place).toList())
+                .map(found -> new ClusterRequest.Annotated<>(this, found.value(), found.toString()));
     }
 
     /** {@return the places at which a test can declare a cluster, for messages} */

@@ -10,25 +10,35 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The classes that one class file names. The format is in section 4.4 of the Java Virtual Machine Specification. */
+/** The classes and members that one class file names. The format is in section 4.4 of the Java Virtual Machine Specification. */
 final class ConstantPool {
     private static final int HEAD_BYTES = 8;
     private static final int TEXT = 1;
     private static final int CLASS = 7;
+    private static final int FIELD = 9;
+    private static final int METHOD = 10;
+    private static final int INTERFACE_METHOD = 11;
+    private static final int NAME_AND_TYPE = 12;
 
     private static final Pattern IN_DESCRIPTOR = Pattern.compile("L([\\p{javaJavaIdentifierPart}/]+)[;<]");
 
     private final int[] tags;
     private final int[] nameIndexes;
 
+    private final int[] ownerIndexes;
     private final String[] texts;
 
-    private ConstantPool(DataInputStream in) throws IOException {
+    /** A field or method that a class uses. */
+    record Member(String owner, String name) {}
+
+    /** Reads the beginning of a class file, up to the end of the pool. */
+    ConstantPool(DataInputStream in) throws IOException {
         in.skipNBytes(HEAD_BYTES);
         int count = in.readUnsignedShort();
         tags = new int[count];
         nameIndexes = new int[count];
 
+        ownerIndexes = new int[count];
         texts = new String[count];
         for (int index = 1; index < count; index++) {
             tags[index] = in.readUnsignedByte();
@@ -36,9 +46,17 @@ final class ConstantPool {
                 case TEXT -> texts[index] = in.readUTF();
                 case CLASS -> nameIndexes[index] = in.readUnsignedShort();
 
+                case FIELD, METHOD, INTERFACE_METHOD -> {
+                    ownerIndexes[index] = in.readUnsignedShort();
+                    nameIndexes[index] = in.readUnsignedShort();
+                }
+                case NAME_AND_TYPE -> {
+                    nameIndexes[index] = in.readUnsignedShort();
+                    in.skipNBytes(2);
+                }
                 case 8, 16, 19, 20 -> in.skipNBytes(2); // String, MethodType, Module, Package
                 case 15 -> in.skipNBytes(3); // MethodHandle
-                case 3, 4, 9, 10, 11, 12, 17, 18 -> in.skipNBytes(4); // numbers, members, Dynamic, InvokeDynamic
+                case 3, 4, 17, 18 -> in.skipNBytes(4); // numbers, Dynamic, InvokeDynamic
                 case 5, 6 -> {
                     in.skipNBytes(8);
                     index++; // A Long or a Double takes two entries.
@@ -50,11 +68,18 @@ final class ConstantPool {
 
     /** @throws IOException if the class has no file, or a file of an unknown format */
     static ConstantPool of(Class<?> type) throws IOException {
+        try (DataInputStream file = open(type)) {
+            return new ConstantPool(file);
+        }
+    }
+
+    /** @throws IOException if the class has no file */
+    static DataInputStream open(Class<?> type) throws IOException {
         try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
             if (file == null) {
                 throw new IOException(type + " has no class file");
             }
-            return of(file.readAllBytes());
+            return new DataInputStream(new ByteArrayInputStream(file.readAllBytes()));
         }
     }
 
@@ -73,6 +98,17 @@ final class ConstantPool {
                 .filter(name -> !name.startsWith("["))
                 .distinct()
                 .toList();
+    }
+
+    List<Member> members() {
+        return IntStream.of(FIELD, METHOD, INTERFACE_METHOD)
+                .flatMap(this::indexesOf)
+                .mapToObj(index -> new Member(className(ownerIndexes[index]), texts[nameIndexes[nameIndexes[index]]]))
+                .toList();
+    }
+
+    String text(int index) {
+        return texts[index];
     }
 
     private IntStream indexesOf(int tag) {

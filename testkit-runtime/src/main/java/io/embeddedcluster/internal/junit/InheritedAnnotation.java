@@ -1,0 +1,151 @@
+package io.embeddedcluster.internal.junit;
+
+import io.embeddedcluster.internal.source.WrittenAttributes;
+import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * The annotation of a system at one place, with the attributes that it inherits from the annotations that it hides. The nearest annotation that has
+ * written an attribute decides. Lists are joined, and the nearest entry for a name or key wins. An empty list inherits nothing.
+ */
+public final class InheritedAnnotation<A extends Annotation> {
+
+    /** Two names of one attribute. A method does not inherit it, because its annotation asks for a separate cluster. */
+    private static final Set<String> LIFETIME = Set.of("lifetime", "scope");
+
+    private final Class<A> type;
+    private final AnnotatedElement place;
+
+    /** The classes, methods and annotations on which the annotation stands, the nearest first. */
+    private final List<AnnotatedElement> sources;
+
+    private InheritedAnnotation(Class<A> type, AnnotatedElement place, List<AnnotatedElement> sources) {
+        this.type = type;
+        this.place = place;
+        this.sources = sources;
+    }
+
+    /**
+     * Returns the annotation of the first place; empty if this place has none.
+     *
+     * @param places a method or class, and then the classes around it
+     */
+    public static <A extends Annotation> Optional<InheritedAnnotation<A>> find(
+            Class<A> type, List<? extends AnnotatedElement> places) {
+        if (places.isEmpty() || !AnnotationSupport.isAnnotated(places.get(0), type)) {
+            return Optional.empty();
+        }
+        Set<AnnotatedElement> all = new LinkedHashSet<>();
+        places.forEach(place -> collect(place, all));
+        List<AnnotatedElement> sources = all.stream()
+                .filter(place -> place.getDeclaredAnnotation(type) != null)
+                .toList();
+        return Optional.of(new InheritedAnnotation<>(type, places.get(0), sources));
+    }
+
+    /** The order is JUnit's: the place, its annotations, its interfaces, and its superclass. */
+    private static void collect(AnnotatedElement place, Set<AnnotatedElement> all) {
+        if (all.add(place)) {
+            Stream.of(place.getDeclaredAnnotations()).forEach(other -> collect(other.annotationType(), all));
+            if (place instanceof Class<?> type) {
+                Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+                        .forEach(parent -> collect(parent, all));
+            }
+        }
+    }
+
+    /**
+     * Returns an annotation with all attributes.
+     *
+     * @throws ExtensionConfigurationException if a class file cannot be read
+     */
+    public A value() {
+        if (sources.size() == 1) {
+            return sources.get(0).getDeclaredAnnotation(type);
+        }
+        List<Written> all = sources.stream().map(this::read).toList();
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> method.getDeclaringClass() == type
+                        ? valueOf(method, all)
+                        : method.invoke(all.get(0).annotation(), arguments)));
+    }
+
+    private Written read(AnnotatedElement source) {
+        try {
+            Set<String> names = new HashSet<>(WrittenAttributes.of(source, type));
+            if (place instanceof Method || names.stream().anyMatch(LIFETIME::contains)) {
+                names.addAll(LIFETIME);
+            }
+            return new Written(source.getDeclaredAnnotation(type), names);
+        } catch (IOException e) {
+            throw new ExtensionConfigurationException(
+                    this + ": " + e.getMessage() + " (expected: a class file, or only one annotation)", e);
+        }
+    }
+
+    private static Object valueOf(Method attribute, List<Written> all) {
+        List<Object> values = all.stream()
+                .filter(written -> written.names().contains(attribute.getName()))
+                .map(written -> valueOf(attribute, written.annotation()))
+                .toList();
+        if (values.isEmpty()) {
+            return attribute.getDefaultValue();
+        }
+        return attribute.getReturnType().isArray() ? join(attribute.getReturnType(), values) : values.get(0);
+    }
+
+    private static Object valueOf(Method attribute, Annotation annotation) {
+        return Objects.requireNonNull(ReflectionSupport.invokeMethod(attribute, annotation));
+    }
+
+    private static Object[] join(Class<?> arrayType, List<Object> lists) {
+        List<Object> joined = new ArrayList<>();
+        lists.stream()
+                .map(Object[].class::cast)
+                .takeWhile(list -> list.length > 0)
+                .forEach(list -> {
+                    List<Object> taken =
+                            joined.stream().map(InheritedAnnotation::keyOf).toList();
+                    Stream.of(list)
+                            .filter(entry -> !taken.contains(keyOf(entry)))
+                            .forEach(joined::add);
+                });
+        return joined.toArray((Object[]) Array.newInstance(arrayType.getComponentType(), 0));
+    }
+
+    /** {@return the name of a topic, queue or user, the key of a config, or the entry itself} */
+    private static Object keyOf(Object entry) {
+        if (entry instanceof Annotation named) {
+            return valueOf(
+                    ReflectionSupport.findMethod(named.annotationType(), "name").orElseThrow(), named);
+        }
+        return entry instanceof String text ? text.split("=", 2)[0].strip() : entry;
+    }
+
+    /** Names the place, and the sources of inherited attributes. */
+    @Override
+    public String toString() {
+        List<String> hidden = sources.stream().skip(1).map(String::valueOf).toList();
+        return "@" + type.getSimpleName() + " on " + place
+                + (hidden.isEmpty() ? "" : ", which inherits from " + String.join(" and ", hidden));
+    }
+
+    private record Written(Annotation annotation, Set<String> names) {}
+}
