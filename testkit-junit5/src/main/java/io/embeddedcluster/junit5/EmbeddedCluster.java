@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Subclasses inherit the annotation, and each subclass gets its own cluster. A nested class without the annotation uses the cluster of
  * the enclosing class. A method with the annotation gets its own cluster. You can also put the annotation on an annotation that you define.
+ * An annotation inherits what it does not set from the annotations of base classes and enclosing classes.
  *
  * <p>The extension injects these types as parameters of constructors, test methods and lifecycle methods, and into fields marked
  * {@link WorldResource}:
@@ -51,7 +52,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>In a {@code @SpringBootTest}, with {@code testkit-spring} on the class path, the cluster belongs to the application context, and lives
  * as long as Spring keeps the context. The annotation must then be on the class, without a {@link #lifetime()}.
  *
- * <p>Tests may run in parallel. Tests that share a cluster affect each other with their faults.
+ * <p>Tests may run in parallel. A test whose class injects faults has its cluster alone while it runs.
  */
 @Documented
 @Inherited

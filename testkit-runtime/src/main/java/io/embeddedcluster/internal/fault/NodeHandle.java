@@ -50,22 +50,22 @@ public class NodeHandle implements ClusterNode {
 
     @Override
     public final void kill() {
-        change(NodeCapability.KILL, "kill of", control::kill);
+        disturb(NodeCapability.KILL, "kill of", control::kill);
     }
 
     @Override
     public final void powerLoss() {
-        change(NodeCapability.POWER_LOSS, "power loss of", control::powerLoss);
+        disturb(NodeCapability.POWER_LOSS, "power loss of", control::powerLoss);
     }
 
     @Override
     public final void vanish() {
-        change(NodeCapability.POWER_LOSS, "vanishing of", control::vanish);
+        disturb(NodeCapability.POWER_LOSS, "vanishing of", control::vanish);
     }
 
     @Override
     public final void shutdown() {
-        change(NodeCapability.SHUTDOWN, "shutdown of", control::shutdown);
+        disturb(NodeCapability.SHUTDOWN, "shutdown of", control::shutdown);
     }
 
     @Override
@@ -75,7 +75,7 @@ public class NodeHandle implements ClusterNode {
 
     @Override
     public final void pause() {
-        change(NodeCapability.PAUSE, "pause of", control::pause);
+        disturb(NodeCapability.PAUSE, "pause of", control::pause);
     }
 
     @Override
@@ -85,7 +85,12 @@ public class NodeHandle implements ClusterNode {
 
     @Override
     public final void wipe() {
-        change(NodeCapability.WIPE, "wipe of", control::wipe);
+        disturb(NodeCapability.WIPE, "wipe of", control::wipe);
+    }
+
+    private void disturb(Capability capability, String what, Runnable change) {
+        TestTurn.beforeFault(engine, what + " " + this);
+        change(capability, what, change);
     }
 
     private void change(Capability capability, String what, Runnable change) {

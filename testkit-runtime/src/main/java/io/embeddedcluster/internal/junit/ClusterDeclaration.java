@@ -217,7 +217,10 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         if (shared.isPresent()) {
             Loan<?> loan = store(outermostClass())
                     .getOrComputeIfAbsent(
-                            new LoanKey(shared.get()), key -> sharedClusters().lend(shared.get()), Loan.class);
+                            new LoanKey(shared.get()),
+                            key -> sharedClusters()
+                                    .lend(shared.get(), ParallelTests.needsClusterAlone(outermostClass())),
+                            Loan.class);
             return ofSystem(Objects.requireNonNull(loan).stored());
         }
         // The store locks the entry during the start, and the search for the seed reads the entries of other systems.

@@ -84,8 +84,17 @@ public abstract class SystemExtension extends ClusterLifecycle
         List<Field> fields = markedFields.ofInstance(testInstance.getClass(), context);
         if (!fields.isEmpty()) {
             NewInstances.requireKnownCluster(this, context);
+            ParallelTests.awaitTurn(context);
             FilledFields.fill(system, fields, testInstance, context);
         }
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        if (isInCharge(context)) {
+            ParallelTests.awaitTurn(context);
+        }
+        super.beforeEach(context);
     }
 
     @Override
@@ -107,6 +116,7 @@ public abstract class SystemExtension extends ClusterLifecycle
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (parameter.getDeclaringExecutable() instanceof Constructor<?> constructor) {
             NewInstances.requireKnownCluster(this, context);
+            ParallelTests.awaitTurn(context);
             FilledFields.constructorIsGiven(system, constructor.getDeclaringClass(), context);
         }
         return injector.provide(parameter.getParameter(), context);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
  * The clusters that test classes share, one after another or at the same time. A class gets a cluster that matches its description, with
- * its own contents, such as topics. If another class uses contents of the same name at that time, one more cluster is started. When no class
+ * its own contents, such as topics. If another class uses contents of the same name at that time, or if one of the two classes injects faults, one more cluster is started. When no class
  * uses a cluster any more, its nodes are restarted and its contents are deleted.
  *
  * <p>Threading: any thread.
@@ -24,10 +24,11 @@ public final class SharedClusters<C extends RunningCluster> implements AutoClose
     /**
      * Gives a class the use of a cluster until it closes the loan.
      *
+     * @param isAlone whether no other class may use the cluster at the same time
      * @throws ExtensionConfigurationException if a value is not allowed
      */
-    public Loan<C> lend(ClusterSpec<C> spec) {
-        Shared<C> shared = take(spec);
+    public Loan<C> lend(ClusterSpec<C> spec, boolean isAlone) {
+        Shared<C> shared = take(spec, isAlone);
         boolean isOpen = false;
         try {
             StoredCluster<C> stored = shared.open(spec);
@@ -40,9 +41,10 @@ public final class SharedClusters<C extends RunningCluster> implements AutoClose
         }
     }
 
-    private synchronized Shared<C> take(ClusterSpec<C> spec) {
+    private synchronized Shared<C> take(ClusterSpec<C> spec, boolean isAlone) {
         Shared<C> shared = clusters.stream()
                 .filter(cluster -> cluster.suits(spec))
+                .filter(cluster -> cluster.users == 0 || !(isAlone || cluster.isReserved))
                 .findFirst()
                 .orElseGet(() -> {
                     Shared<C> another = new Shared<>(spec.withoutContents());
@@ -50,6 +52,7 @@ public final class SharedClusters<C extends RunningCluster> implements AutoClose
                     return another;
                 });
         shared.users++;
+        shared.isReserved = isAlone;
         shared.contentNames.addAll(spec.contentNames());
         return shared;
     }
@@ -91,6 +94,7 @@ public final class SharedClusters<C extends RunningCluster> implements AutoClose
         private final ClusterSpec<C> spec;
         private final Set<String> contentNames = new HashSet<>();
         private int users;
+        private boolean isReserved;
         private @Nullable StoredCluster<C> stored;
 
         Shared(ClusterSpec<C> spec) {
