@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
+import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
@@ -15,7 +16,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
-import org.opentest4j.TestAbortedException;
 
 /** The same test class runs on another engine. */
 class EngineTest {
@@ -54,13 +54,12 @@ class EngineTest {
     }
 
     @Test
-    void testIsSkippedIfTheMachineCannotRunTheEngine() {
+    void testFailsIfTheMachineCannotRunTheEngine() {
         EngineExecutionResults results =
                 Runs.with(Map.of(LimitedProvider.MISSING_PROGRAM, "Docker"), NeverStartedTestCase.class);
         assertThat(Runs.failures(results))
                 .singleElement()
-                .isInstanceOf(TestAbortedException.class)
-                .hasToString("org.opentest4j.TestAbortedException: engine limited: there is no Docker");
+                .hasToString(TestkitException.class.getName() + ": there is no Docker");
     }
 
     @EmbeddedCluster(engine = LIMITED)

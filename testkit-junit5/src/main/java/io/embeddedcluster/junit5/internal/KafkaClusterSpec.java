@@ -3,11 +3,9 @@ package io.embeddedcluster.junit5.internal;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -19,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.opentest4j.TestAbortedException;
 
 /**
  * The cluster that an annotation asks for. Tests with equal specs may share a cluster.
@@ -113,11 +110,6 @@ public record KafkaClusterSpec(
             return builder.start();
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
-        } catch (TestkitException e) {
-            if (e.getCause() instanceof EngineUnavailableException) {
-                throw new TestAbortedException("engine " + engine + ": " + e.getMessage(), e);
-            }
-            throw e;
         }
     }
 }

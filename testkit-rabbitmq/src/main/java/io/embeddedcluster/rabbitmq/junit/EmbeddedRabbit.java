@@ -55,7 +55,7 @@ public @interface EmbeddedRabbit {
 
     /**
      * {@return which nodes run: {@code embedded} for the nodes of the testkit, or {@code rabbitmq} for processes of {@code rabbitmq-server}}
-     * By default, the setting {@code embeddedrabbit.engine} decides. If the machine lacks the program, JUnit skips the test.
+     * By default, the setting {@code embeddedrabbit.engine} decides. If the machine lacks the program, the test fails.
      */
     String engine() default "";
 

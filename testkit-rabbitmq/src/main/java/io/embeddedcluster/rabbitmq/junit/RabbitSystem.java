@@ -1,6 +1,5 @@
 package io.embeddedcluster.rabbitmq.junit;
 
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterSystem;
@@ -18,7 +17,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.opentest4j.TestAbortedException;
 
 /** Describes RabbitMQ to the part of the extension that all systems share. */
 final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster> {
@@ -59,8 +57,6 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
                     builder.queue(queue.name(), queue.type(), KeyValues.parse("arguments", queue.arguments()));
                 }
                 return builder.start();
-            } catch (EngineUnavailableException e) {
-                throw new TestAbortedException("engine rabbitmq: " + e.getMessage(), e);
             } catch (IllegalArgumentException e) {
                 throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
             }

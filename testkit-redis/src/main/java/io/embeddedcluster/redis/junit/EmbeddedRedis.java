@@ -79,7 +79,7 @@ public @interface EmbeddedRedis {
 
     /**
      * {@return which servers run: {@code embedded} for the servers of the testkit, or {@code redis} for processes of {@code redis-server} or {@code
-     * valkey-server}} By default, the setting {@code embeddedredis.engine} decides. If the machine lacks the program, JUnit skips the test.
+     * valkey-server}} By default, the setting {@code embeddedredis.engine} decides. If the machine lacks the program, the test fails.
      */
     String engine() default "";
 

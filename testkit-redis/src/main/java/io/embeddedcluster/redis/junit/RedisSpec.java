@@ -1,6 +1,5 @@
 package io.embeddedcluster.redis.junit;
 
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
@@ -13,7 +12,6 @@ import io.embeddedcluster.redis.internal.real.RedisProgram;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
-import org.opentest4j.TestAbortedException;
 
 /**
  * The servers that an annotation asks for. Tests with an equal spec can share them.
@@ -53,8 +51,6 @@ record RedisSpec(EmbeddedRedis annotation, long seed, boolean hasHistory, Map<St
     public RedisCluster start() {
         try {
             return builder().start();
-        } catch (EngineUnavailableException e) {
-            throw new TestAbortedException("engine redis: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(String.valueOf(e.getMessage()), e);
         }

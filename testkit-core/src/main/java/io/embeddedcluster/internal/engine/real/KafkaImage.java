@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -32,14 +31,14 @@ record KafkaImage(String name) implements KafkaCode {
     /**
      * Downloads the image if this machine does not have it.
      *
-     * @throws EngineUnavailableException if this is not Linux, or if there is no Docker engine
+     * @throws IllegalStateException if this is not Linux, or if there is no Docker engine
      * @throws IllegalArgumentException if there is no such image
      */
     static KafkaImage find(String name) {
         requireLinux(System.getProperty("os.name"));
         Result engine = docker(ANSWER_LIMIT, "version", "--format", "{{.Server.Version}}");
         if (!engine.isSuccess()) {
-            throw new EngineUnavailableException("there is no Docker engine: " + engine.output());
+            throw new IllegalStateException("there is no Docker engine: " + engine.output());
         }
         if (!docker(ANSWER_LIMIT, "image", "inspect", "--format", "{{.Id}}", name)
                 .isSuccess()) {
@@ -55,7 +54,7 @@ record KafkaImage(String name) implements KafkaCode {
     /** On other systems, Docker runs in a virtual machine, which has its own network and its own process ids. */
     static void requireLinux(String operatingSystem) {
         if (!operatingSystem.equals("Linux")) {
-            throw new EngineUnavailableException("the engine containers does not run on " + operatingSystem
+            throw new IllegalStateException("the engine containers does not run on " + operatingSystem
                     + ", because its containers share the network and the processes of the test"
                     + " (expected: Linux, or the engine kafka)");
         }

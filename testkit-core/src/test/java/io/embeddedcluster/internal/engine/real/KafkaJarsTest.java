@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.engine.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ class KafkaJarsTest {
     @Test
     void containersAreRefusedOnOtherSystemsThanLinux() {
         assertThatThrownBy(() -> KafkaImage.requireLinux("Mac OS X"))
-                .isInstanceOf(EngineUnavailableException.class)
+                .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll("does not run on Mac OS X", "the engine kafka");
     }
 

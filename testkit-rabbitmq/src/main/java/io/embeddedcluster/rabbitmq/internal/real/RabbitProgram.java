@@ -1,6 +1,5 @@
 package io.embeddedcluster.rabbitmq.internal.real;
 
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.engine.process.ServerProgram;
 import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
 import java.io.File;
@@ -23,11 +22,11 @@ record RabbitProgram(Path script, String searchPath) {
      * Finds the installation.
      *
      * @throws IllegalArgumentException if the setting names no program
-     * @throws EngineUnavailableException if this machine cannot run a real node
+     * @throws IllegalStateException if this machine cannot run a real node
      */
     static RabbitProgram find(Map<String, String> settings) {
         if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
-            throw new EngineUnavailableException("engine " + EngineChoice.REAL
+            throw new IllegalStateException("engine " + EngineChoice.REAL
                     + " starts its nodes with a shell (expected: Linux or macOS, or the engine " + EngineChoice.EMBEDDED
                     + ")");
         }

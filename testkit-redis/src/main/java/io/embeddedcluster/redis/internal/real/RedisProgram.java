@@ -1,7 +1,6 @@
 package io.embeddedcluster.redis.internal.real;
 
 import io.embeddedcluster.internal.config.JvmSettings;
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import io.embeddedcluster.internal.engine.process.ServerProgram;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +44,7 @@ public final class RedisProgram {
      * Returns the program of the setting, or else the first server on the {@code PATH}.
      *
      * @throws IllegalArgumentException if the setting names no program
-     * @throws EngineUnavailableException if there is no setting, and no server on the {@code PATH}
+     * @throws IllegalStateException if there is no setting, and no server on the {@code PATH}
      */
     public static Path find(Map<String, String> settings) {
         return ServerProgram.find(SERVER, settings, List.of("redis-server", "valkey-server"), "version 7 or newer");

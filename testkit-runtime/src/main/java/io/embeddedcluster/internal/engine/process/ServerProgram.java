@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.engine.process;
 
 import io.embeddedcluster.internal.config.JvmSettings;
-import io.embeddedcluster.internal.engine.EngineUnavailableException;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ public final class ServerProgram {
      * @param names the names that the program can have, the best name first
      * @param versions the versions that work, in words
      * @throws IllegalArgumentException if the setting names no program
-     * @throws EngineUnavailableException if there is no setting, and no program on the {@code PATH}
+     * @throws IllegalStateException if there is no setting, and no program on the {@code PATH}
      */
     public static Path find(String setting, Map<String, String> settings, List<String> names, String versions) {
         Optional<Path> given = JvmSettings.value(setting, settings).map(Path::of);
@@ -37,7 +36,7 @@ public final class ServerProgram {
                                 .map(File::toPath))
                         .filter(ServerProgram::isProgram)
                         .findFirst())
-                .orElseThrow(() -> new EngineUnavailableException("the PATH has no " + String.join(" and no ", names)
+                .orElseThrow(() -> new IllegalStateException("the PATH has no " + String.join(" and no ", names)
                         + " (expected: " + versions + ", or its path in " + setting + ")"))
                 .toAbsolutePath();
     }

@@ -7,14 +7,34 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
-/** Three real Kafka brokers in containers. Skipped if this machine has no Docker engine. */
+/** Three real Kafka brokers in containers. */
 @EmbeddedCluster(engine = "containers", brokers = 3, topics = @Topic(name = "orders"))
+@EnabledOnOs(OS.LINUX)
+@EnabledIf(value = "hasDocker", disabledReason = "needs a Docker engine")
 class ContainerEngineTest {
+
+    static boolean hasDocker() throws InterruptedException {
+        try {
+            return new ProcessBuilder("docker", "version")
+                            .redirectErrorStream(true)
+                            .redirectOutput(Redirect.DISCARD)
+                            .start()
+                            .waitFor()
+                    == 0;
+        } catch (IOException isNotInstalled) {
+            return false;
+        }
+    }
 
     @Test
     void acknowledgedRecordsSurviveTheDeathOfTheirLeader(Cluster cluster, KafkaProducer<String, String> producer)
