@@ -5,7 +5,8 @@
 # and the next one that begins after that takes it.
 jar=$(cd "$(dirname "$0")" && pwd -P)/${0##*/}
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
-cache=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
+[ -d /System/Library ] && usual=Library/Caches || usual=.cache # macOS has this folder
+cache=${XDG_CACHE_HOME:-${HOME:+$HOME/$usual}}
 folder=$cache/embedded-cluster-testkit
 archive=$folder/$( (echo "$jar" && ls -lL "$(command -v "$java")") 2>/dev/null | cksum | tr ' ' -).jsa
 for made in "$archive".*; do # by the process that it is named after, unless that still writes

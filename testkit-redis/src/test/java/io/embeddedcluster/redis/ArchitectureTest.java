@@ -31,7 +31,7 @@ class ArchitectureTest extends ModuleRules {
 
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
-        return resideInAnyPackage("..internal.real", "..internal.launcher")
+        return resideInAnyPackage("..internal.real", "..internal.lua", "..internal.launcher")
                 .or(simpleName("LettuceClients"))
                 .or(simpleName("Rehearsal"));
     }

@@ -1,4 +1,4 @@
-/** Loads the foreign libraries that a module carries as resources. Its entry class is {@code JarLoader}. Threading: any thread. */
+/** Loads the foreign libraries that a module carries as resources, and unpacks programs into the cache folder. Its entry classes are {@code JarLoader} and {@code CacheFolder}. Threading: any thread. */
 @NullMarked
 package io.embeddedcluster.internal.library;
 

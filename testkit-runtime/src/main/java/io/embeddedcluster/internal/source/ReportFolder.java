@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.source;
 
+import io.embeddedcluster.internal.library.CacheFolder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +35,11 @@ public final class ReportFolder {
         if (Files.isDirectory(module.resolve("build"))) {
             return module.resolve("build").resolve("test-results");
         }
-        // Two projects can have tests of the same name, and two users cannot share a file.
-        String owner = System.getProperty("user.name") + " " + module;
-        return Path.of(
-                        System.getProperty("java.io.tmpdir"),
-                        "embedded-cluster-reports-" + UUID.nameUUIDFromBytes(owner.getBytes(StandardCharsets.UTF_8)))
-                .toAbsolutePath();
+        // Two projects can have tests of the same name.
+        String name = UUID.nameUUIDFromBytes(module.toString().getBytes(StandardCharsets.UTF_8))
+                .toString();
+        return CacheFolder.find()
+                .map(cache -> cache.resolve("reports-" + name))
+                .orElse(module.resolve("embedded-cluster-reports"));
     }
 }

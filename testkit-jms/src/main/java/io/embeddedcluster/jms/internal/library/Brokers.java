@@ -2,6 +2,8 @@ package io.embeddedcluster.jms.internal.library;
 
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.process.Janitor;
+import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +34,9 @@ public final class Brokers implements AutoCloseable {
         Optional<Path> home = JvmSettings.value(library.homeSetting(), settings).map(Path::of);
         try {
             loader = LibraryLoader.acquire(library, home.map(Path::toAbsolutePath));
-            folder = Files.createTempDirectory("embedded-jms-");
+            // A test need not close its brokers. The files of a worker end with the worker, and a new process would
+            // stop its jumps.
+            folder = SkippedTime.isOn() ? Files.createTempDirectory("embedded-jms-") : Janitor.newFolder("jms-");
         } catch (IOException e) {
             throw new UncheckedIOException("a broker needs its jars and a temporary folder: " + e, e);
         }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.process.ChildProcesses;
+import io.embeddedcluster.internal.engine.process.Janitor;
 import io.embeddedcluster.jms.JmsBroker;
 import io.embeddedcluster.jms.JmsCluster;
 import jakarta.jms.Connection;
@@ -73,7 +74,7 @@ class LeftoversTest {
         assertThat(jvm.exitValue())
                 .as(Files.readString(output, StandardCharsets.ISO_8859_1))
                 .isZero();
-        assertThat(temporary).isEmptyDirectory();
+        patiently().untilAsserted(() -> assertThat(temporary).isEmptyDirectory());
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -81,6 +82,7 @@ class LeftoversTest {
             failure.printStackTrace();
             System.exit(1);
         });
+        Path own = Janitor.newFolder("own-");
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
         long openCount = 0;
@@ -93,6 +95,7 @@ class LeftoversTest {
         }
         awaitNothingBut(threads, loaders);
         awaitAtMostOpen(openCount);
+        assertThat(own.getParent()).isDirectoryNotContaining("glob:**jms-*");
     }
 
     /** The JVM opens files of its own for a moment, and closes a socket only when its last reader has returned. */

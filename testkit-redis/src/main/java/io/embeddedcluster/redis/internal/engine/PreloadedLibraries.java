@@ -1,7 +1,7 @@
 package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.internal.host.live.Preloader;
-import io.embeddedcluster.redis.internal.command.script.NativeLua;
+import io.embeddedcluster.redis.internal.lua.NativeLua;
 import java.lang.management.ManagementFactory;
 import java.util.function.Supplier;
 

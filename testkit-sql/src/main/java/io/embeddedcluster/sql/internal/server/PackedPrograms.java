@@ -1,25 +1,20 @@
 package io.embeddedcluster.sql.internal.server;
 
-import io.embeddedcluster.internal.engine.process.CleanupMain;
+import io.embeddedcluster.internal.engine.process.Janitor;
+import io.embeddedcluster.internal.library.CacheFolder;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/** The programs of PostgreSQL in a jar of zonky. Unpacking takes seconds, so all JVMs of one user share the files, and leave them in the temporary folder. */
+/** The programs of PostgreSQL in a jar of zonky. Unpacking takes seconds, so all JVMs of one user share the files in the cache folder. */
 final class PackedPrograms {
     private PackedPrograms() {}
 
@@ -38,29 +33,18 @@ final class PackedPrograms {
 
     /** {@return the folder with {@code bin}} */
     static Path unpack(URL archive) throws IOException {
-        CRC32 sum = new CRC32();
-        sum.update(System.getProperty("user.name").getBytes(StandardCharsets.UTF_8));
-        try (InputStream in = new CheckedInputStream(archive.openStream(), sum)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        Path partial = Files.createTempDirectory("embedded-cluster-unpacking-");
-        Path whole = partial.resolveSibling("embedded-cluster-postgres-programs-" + Long.toHexString(sum.getValue()));
+        Optional<Path> cache = CacheFolder.find();
         try {
-            if (!Files.exists(whole)) {
-                Archive.unpack(archive, partial.resolve("all"));
-                boolean unusedIsFirst = partial.resolve("all").toFile().renameTo(whole.toFile());
-            }
-            if (!Files.getOwner(whole, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(partial))) {
-                throw new IOException(whole + " belongs to another user");
-            }
-            return whole;
+            return CacheFolder.unpacked(
+                    cache.isPresent() ? cache.get() : Janitor.newFolder("programs-"),
+                    "postgres",
+                    archive,
+                    Archive::unpack);
         } catch (LinkageError lacksLibrary) {
             throw new IOException(
                     "its programs cannot be unpacked (expected: the dependencies of " + PostgresPrograms.DEPENDENCY
                             + "): " + lacksLibrary,
                     lacksLibrary);
-        } finally {
-            CleanupMain.delete(partial.toFile());
         }
     }
 

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.engine.process.Janitor;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,15 +13,18 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The programs of PostgreSQL, from the class path or else from the PATH, and the folder in which this JVM runs them. Threading: any thread. */
+/** The programs of one release of PostgreSQL, from the class path or else from the PATH, and the folder in which this JVM runs them. Threading: any thread. */
 public final class PostgresPrograms {
     /** This dependency has the programs, the libraries that unpack them, and the driver. */
     static final String DEPENDENCY = "io.zonky.test:embedded-postgres";
@@ -31,9 +35,13 @@ public final class PostgresPrograms {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int NOBODY = 65_534;
 
-    private static @Nullable PostgresPrograms shared;
+    private static final Pattern MAJOR = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
+
+    /** By the address of their archive or folder. */
+    private static final Map<String, PostgresPrograms> FOUND = new HashMap<>();
 
     private final Path bin;
+    private final int major;
     private final Path folder = Janitor.newFolder("postgres-");
 
     /** PostgreSQL refuses to run as root, which is the usual user in CI. */
@@ -41,33 +49,76 @@ public final class PostgresPrograms {
             folder.getFileSystem().supportedFileAttributeViews().contains("unix")
                     && Files.getAttribute(folder, "unix:uid").equals(0);
 
-    private PostgresPrograms(Path bin) throws IOException {
-        this.bin = bin;
+    private PostgresPrograms(Path home, boolean isUnpacked) throws IOException {
         boolean unusedHasModes = folder.toFile().setExecutable(true, !isRoot);
+        bin = !isUnpacked ? home : (isRoot ? copyForServer(home) : home).resolve("bin");
+        String version = execute(command("initdb", List.of("--version")));
+        Matcher number = MAJOR.matcher(version);
+        if (!number.find()) {
+            throw new IOException(bin + " has " + version + " (expected: the programs of PostgreSQL)");
+        }
+        major = Integer.parseInt(number.group(1));
+    }
+
+    /** The user of the server cannot enter the cache folder of root. */
+    private Path copyForServer(Path programs) throws IOException {
+        Path copy = newFolder();
+        try (Stream<Path> files = Files.walk(programs)) {
+            for (Path file : files.skip(1).toList()) {
+                handOver(Files.copy(file, copy.resolve(programs.relativize(file)), LinkOption.NOFOLLOW_LINKS));
+            }
+        }
+        return copy;
     }
 
     /** {@return whether this machine or the class path has the programs} */
     public static boolean exist() {
-        return PackedPrograms.find().isPresent() || onPath().isPresent();
+        return PackedPrograms.find().isPresent() || !onPath().isEmpty();
     }
 
-    static synchronized PostgresPrograms get() throws IOException {
-        if (shared == null) {
+    /**
+     * Returns the first programs of a wanted release, or else the first programs at all.
+     *
+     * @param isWanted gets a major version
+     * @throws UncheckedIOException if the programs are missing, or do not run
+     */
+    public static synchronized PostgresPrograms find(IntPredicate isWanted) {
+        try {
+            List<PostgresPrograms> others = new ArrayList<>();
             Optional<URL> archive = PackedPrograms.find();
-            shared = new PostgresPrograms(
-                    archive.isPresent()
-                            ? PackedPrograms.unpack(archive.get()).resolve("bin")
-                            : onPath().orElseThrow(() ->
-                                    new IOException("its programs are missing (expected: " + EXPECTED + ")")));
+            for (String place : Stream.concat(archive.map(URL::toString).stream(), onPath().stream())
+                    .toList()) {
+                if (!FOUND.containsKey(place)) {
+                    boolean isPacked = archive.isPresent() && others.isEmpty();
+                    FOUND.put(
+                            place,
+                            new PostgresPrograms(
+                                    isPacked ? PackedPrograms.unpack(archive.get()) : Path.of(place), isPacked));
+                }
+                PostgresPrograms programs = Objects.requireNonNull(FOUND.get(place));
+                if (isWanted.test(programs.major)) {
+                    return programs;
+                }
+                others.add(programs);
+            }
+            return others.stream()
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("its programs are missing (expected: " + EXPECTED + ")"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("PostgreSQL cannot start: " + e.getMessage(), e);
         }
-        return shared;
     }
 
-    private static Optional<Path> onPath() {
+    private static List<String> onPath() {
         return Stream.of(Objects.toString(System.getenv("PATH"), "").split(File.pathSeparator))
                 .filter(each -> new File(each, "initdb").isFile() || new File(each, "initdb.exe").isFile())
-                .map(each -> Path.of(each).toAbsolutePath())
-                .findFirst();
+                .map(each -> new File(each).getAbsolutePath())
+                .toList();
+    }
+
+    /** {@return the major version, as in 16} */
+    public int major() {
+        return major;
     }
 
     /** {@return a new folder that only the user of the server can read} */
@@ -102,8 +153,8 @@ public final class PostgresPrograms {
         return command("pg_ctl", List.of("stop", "-m", "immediate", "-D", data.toString()));
     }
 
-    /** The output goes to a file, because a server on Windows would keep a pipe open. */
-    private void execute(List<String> command) throws IOException {
+    /** Returns the output. It goes to a file, because a server on Windows would keep a pipe open. */
+    private String execute(List<String> command) throws IOException {
         Path output = Files.createTempFile(folder, "", ".txt");
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.getRoot().toFile())
@@ -116,10 +167,11 @@ public final class PostgresPrograms {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new IOException(command + " has not ended within " + LIMIT.toSeconds() + " s");
             }
+            String text = Files.readString(output, StandardCharsets.ISO_8859_1).strip();
             if (process.exitValue() != 0) {
-                throw new IOException(
-                        Files.readString(output, StandardCharsets.ISO_8859_1).strip());
+                throw new IOException(text);
             }
+            return text;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the thread was interrupted", e);

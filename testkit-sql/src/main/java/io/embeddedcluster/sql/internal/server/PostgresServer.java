@@ -24,11 +24,11 @@ public final class PostgresServer implements AutoCloseable {
     private static final List<String> LOCALES = List.of("en_US.UTF-8", "C.UTF-8", "C");
 
     /** initdb takes a second, so each server gets a copy of its files. */
-    private static final Map<Setup, Template> TEMPLATES = new HashMap<>();
+    private static final Map<PostgresPrograms, Map<Setup, Template>> TEMPLATES = new HashMap<>();
 
-    private final PostgresPrograms programs = PostgresPrograms.get();
-    private final Path data = programs.newFolder();
-    private final Path stopAtEnd = Janitor.runAtEnd(programs.stopCommand(data));
+    private final PostgresPrograms programs;
+    private final Path data;
+    private final Path stopAtEnd;
     private final Template template;
     private final PortReservation port;
 
@@ -40,22 +40,30 @@ public final class PostgresServer implements AutoCloseable {
      */
     public record Setup(String user, String password, List<String> options) {}
 
-    private record Template(Path data, String version, String locale) {}
+    private record Template(Path data, String locale) {}
 
-    private PostgresServer(Setup setup) throws IOException {
+    private PostgresServer(PostgresPrograms programs, Setup setup) throws IOException {
+        this.programs = programs;
+        data = programs.newFolder();
+        stopAtEnd = Janitor.runAtEnd(programs.stopCommand(data));
         template = template(programs, setup);
         port = PortReservation.forProcess("PostgreSQL", 0);
+    }
+
+    /** Starts a server of any release. */
+    public static PostgresServer start(Setup setup, List<String> settings) {
+        return start(PostgresPrograms.find(major -> true), setup, settings);
     }
 
     /**
      * Starts a server that has only the database {@code postgres}.
      *
      * @param settings lines of {@code postgresql.conf}
-     * @throws UncheckedIOException if the programs are missing, or refuse a setting
+     * @throws UncheckedIOException if the programs refuse a setting
      */
-    public static PostgresServer start(Setup setup, List<String> settings) {
+    public static PostgresServer start(PostgresPrograms programs, Setup setup, List<String> settings) {
         try {
-            PostgresServer server = new PostgresServer(setup);
+            PostgresServer server = new PostgresServer(programs, setup);
             server.launch(settings);
             return server;
         } catch (IOException e) {
@@ -64,16 +72,17 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private static synchronized Template template(PostgresPrograms programs, Setup setup) throws IOException {
-        for (Iterator<String> locales = LOCALES.iterator(); !TEMPLATES.containsKey(setup); ) {
+        Map<Setup, Template> templates = TEMPLATES.computeIfAbsent(programs, first -> new HashMap<>());
+        for (Iterator<String> locales = LOCALES.iterator(); !templates.containsKey(setup); ) {
             try {
-                TEMPLATES.put(setup, initialize(programs, setup, locales.next()));
+                templates.put(setup, initialize(programs, setup, locales.next()));
             } catch (IOException mayLackLocale) {
                 if (!locales.hasNext()) {
                     throw mayLackLocale;
                 }
             }
         }
-        return Objects.requireNonNull(TEMPLATES.get(setup));
+        return Objects.requireNonNull(templates.get(setup));
     }
 
     private static Template initialize(PostgresPrograms programs, Setup setup, String locale) throws IOException {
@@ -97,7 +106,7 @@ public final class PostgresServer implements AutoCloseable {
         }
         options.addAll(setup.options());
         programs.run("initdb", options);
-        return new Template(data, Files.readString(data.resolve("PG_VERSION")).strip(), locale);
+        return new Template(data, locale);
     }
 
     private void launch(List<String> settings) throws IOException {
@@ -129,9 +138,9 @@ public final class PostgresServer implements AutoCloseable {
         return "127.0.0.1:" + port.address().getPort();
     }
 
-    /** {@return the major version, as in {@code 16}} */
-    public String version() {
-        return template.version();
+    /** {@return the major version, as in 16} */
+    public int major() {
+        return programs.major();
     }
 
     /** {@return whether this machine lacks the locale of the official image} */

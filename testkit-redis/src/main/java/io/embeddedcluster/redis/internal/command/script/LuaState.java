@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.command.script;
 
 import static io.embeddedcluster.redis.internal.command.script.Nil.NIL;
 
+import io.embeddedcluster.redis.internal.lua.NativeLua;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import party.iroiro.luajava.Lua;
 import party.iroiro.luajava.Lua.LuaType;
-import party.iroiro.luajava.lua51.Lua51;
 
 /**
  * The interpreter of one server, and the conversion of values. Its memory is not in the heap of the JVM, so it must be closed.
@@ -36,7 +36,7 @@ final class LuaState implements AutoCloseable {
     /** The content of tables that are deeper in each other is missing. No function reads it. */
     private static final int MOST_LEVELS = 1_002;
 
-    private final Lua lua = new Lua51();
+    private final Lua lua = NativeLua.newInterpreter();
     /** Makes bytes of the text that the JVM gives to Lua. */
     private final int toBytes;
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.summary.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.explore.run.worker.WorkerProperties;
+import io.embeddedcluster.internal.library.CacheFolder;
 import io.embeddedcluster.internal.source.ReportFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class ReportFolderTest {
         Path shop = ReportFolder.of(folder.resolve("shop"));
 
         assertThat(shop)
-                .isAbsolute()
+                .hasParentRaw(CacheFolder.find().orElse(folder.resolve("shop")))
                 .isEqualTo(ReportFolder.of(folder.resolve("shop")))
                 .isEqualTo(Build.folderOf(folder.resolve("shop")))
                 .isNotEqualTo(ReportFolder.of(folder.resolve("mail")));
