@@ -486,7 +486,7 @@ public final class Cluster implements RunningCluster {
      * thread stays interrupted.
      *
      * @throws TestkitException if an exception in a node was a defect of the testkit
-     * @throws AssertionError if the test has called {@link io.embeddedcluster.world.Effects#check} and none of the returned checks
+     * @throws AssertionError if a fault has never fired, or if the test has called {@link io.embeddedcluster.world.Effects#check} and none of the returned checks
      */
     @Override
     public void close() {

@@ -228,6 +228,7 @@ class EffectVerdictsTest {
                 .request(PRODUCE)
                 .once()
                 .serveAndReset()
+                .mayNotFire()
                 .close());
 
         effects("switched", "ON", "OFF", "ON").check().atLeastOnce("orders");

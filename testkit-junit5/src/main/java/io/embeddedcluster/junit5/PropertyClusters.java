@@ -1,6 +1,7 @@
 package io.embeddedcluster.junit5;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
@@ -43,6 +44,9 @@ public final class PropertyClusters
 
     /** The running clusters. The key is the property or class that owns the cluster, or the spec of a shared cluster. */
     private final Map<Object, StoredCluster<Cluster>> clusters = new HashMap<>();
+
+    /** Some values may reach no fault, so a property fails only if each of its tries has left a fault unfired. Empty before the first try. */
+    private Optional<List<String>> unfired = Optional.empty();
 
     @Override
     public PropagationMode propagateTo() {
@@ -96,6 +100,8 @@ public final class PropertyClusters
                     .ifPresent(failure -> ClusterAtFailure.attachTo(failure, KafkaSystem.INSTANCE, stored.cluster()));
             return result;
         } finally {
+            List<String> ofTry = stored.faults().takeUnfired();
+            unfired = Optional.of(unfired.filter(List::isEmpty).orElse(ofTry));
             stored.faults().testEnds(false);
         }
     }
@@ -107,7 +113,13 @@ public final class PropertyClusters
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        return property.executeAndFinally(() -> close(context.targetMethod()));
+        unfired = Optional.empty();
+        PropertyExecutionResult result = property.executeAndFinally(() -> close(context.targetMethod()));
+        return result.status() == PropertyExecutionResult.Status.SUCCESSFUL
+                ? unfired.flatMap(UnfiredFaults::failure)
+                        .map(result::mapToFailed)
+                        .orElse(result)
+                : result;
     }
 
     @Override

@@ -183,7 +183,10 @@ class FailureTest {
         @RepeatedTest(2)
         void failsOnce(Cluster cluster) {
             for (int i = 0; i < 100; i++) {
-                cluster.faults().lag(cluster.broker(1), Duration.ofMillis(1)).close();
+                cluster.faults()
+                        .lag(cluster.broker(1), Duration.ofMillis(1))
+                        .mayNotFire()
+                        .close();
             }
             assertThat(RUNS.incrementAndGet()).isOne();
         }

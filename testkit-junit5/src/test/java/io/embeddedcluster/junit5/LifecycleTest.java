@@ -123,13 +123,15 @@ class LifecycleTest {
 
         @BeforeAll
         static void beforeAll(Cluster cluster) {
-            ofTheClass = cluster.faults().lag(cluster.broker(1), Duration.ofMillis(1));
+            ofTheClass = cluster.faults()
+                    .lag(cluster.broker(1), Duration.ofMillis(1))
+                    .mayNotFire();
         }
 
         @RepeatedTest(2)
         void leavesAFault(Cluster cluster) {
             assertThat(cluster.faults().active()).containsExactly(ofTheClass);
-            cluster.faults().lag(cluster.broker(1), Duration.ofMillis(2));
+            cluster.faults().lag(cluster.broker(1), Duration.ofMillis(2)).mayNotFire();
             assertThat(cluster.faults().active()).hasSize(2);
         }
 

@@ -69,6 +69,22 @@ class PropertyClustersTest {
     }
 
     @Test
+    void propertyFailsIfEachTryLeavesAFaultUnfired() {
+        assertThat(Runs.failures(run(UnfiredTestCase.class)))
+                .singleElement()
+                .asString()
+                .contains("never fired");
+    }
+
+    @EmbeddedCluster
+    static class UnfiredTestCase {
+        @Property(tries = 2)
+        void sendsNothing(@ForAll int number, Cluster cluster) {
+            cluster.faults().lag(cluster.broker(1), Duration.ofMillis(1));
+        }
+    }
+
+    @Test
     void propertyIsSkippedIfTheEngineLacksItsCapability() {
         EngineExecutionResults results = run(LimitedTestCase.class);
         Runs.assertAllSucceeded(results, 1);
@@ -97,7 +113,7 @@ class PropertyClustersTest {
         @Property(tries = 5)
         void leavesAFault(@ForAll int number, Cluster cluster) {
             assertThat(cluster.faults().active()).isEmpty();
-            cluster.faults().lag(cluster.broker(1), Duration.ofMillis(1));
+            cluster.faults().lag(cluster.broker(1), Duration.ofMillis(1)).mayNotFire();
             note(number, cluster);
         }
 

@@ -61,7 +61,7 @@ class RedisFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"MIGRATE", "GEORADIUS", "XREAD", "ZUNION", "SORT"})
     void requestWithoutItsKeysGetsItsErrorWhileAFaultSelectsByKey(String command) {
-        redis.faults().on(master).command(command).key(KEY).dropResponse();
+        redis.faults().on(master).command(command).key(KEY).dropResponse().mayNotFire();
         try (Jedis client = connect(master)) {
             assertThatThrownBy(() -> client.sendCommand(Protocol.Command.valueOf(command)))
                     .hasMessageStartingWith("ERR wrong number of arguments");

@@ -2,7 +2,14 @@ package io.embeddedcluster.fault;
 
 import java.time.Duration;
 
-/** One fault, which is in force until it is closed. Threading: any thread except an event loop. */
+/**
+ * One fault, which is in force until it is closed.
+ *
+ * <p>A fault that never fires has tested nothing, so it fails its test at the end, unless the test has called {@link #timesFired} or
+ * {@link #mayNotFire}. A fault that only servers can meet need not fire: a fault of a clock or of the links between servers, and a slow node.
+ *
+ * <p>Threading: any thread except an event loop.
+ */
 public interface Fault extends AutoCloseable {
 
     /** {@return what this fault does, in words} */
@@ -10,6 +17,15 @@ public interface Fault extends AutoCloseable {
 
     /** {@return how often the fault has disturbed something so far; each delayed or lost frame counts} */
     long timesFired();
+
+    /**
+     * Allows this fault to stay unused, so that it fails no test.
+     *
+     * @return this
+     */
+    default Fault mayNotFire() {
+        throw LaterMethod.missingIn(this, "mayNotFire");
+    }
 
     /** {@return whether the fault is still in force} */
     boolean isActive();

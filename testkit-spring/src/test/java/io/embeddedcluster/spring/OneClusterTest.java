@@ -144,7 +144,7 @@ class OneClusterTest {
             assertThat(cluster.nodes()).allMatch(Node::isRunning);
             assertThat(ofInstance).isSameAs(cluster).isSameAs(ofClass).isSameAs(application.getBean(Cluster.class));
             assertThat(cluster.faults().active()).isEmpty();
-            cluster.faults().lag(cluster.quorumNode(1), Duration.ofMillis(1));
+            cluster.faults().lag(cluster.quorumNode(1), Duration.ofMillis(1)).mayNotFire();
         }
     }
 
@@ -261,7 +261,9 @@ class OneClusterTest {
 
         @BeforeAll
         static void beforeAll(Cluster cluster) {
-            ofTheClass = cluster.faults().lag(cluster.broker(1), Duration.ofMillis(1));
+            ofTheClass = cluster.faults()
+                    .lag(cluster.broker(1), Duration.ofMillis(1))
+                    .mayNotFire();
         }
 
         @Test

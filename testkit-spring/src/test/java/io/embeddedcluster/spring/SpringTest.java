@@ -104,7 +104,8 @@ class SpringTest {
                     .onEveryBroker()
                     .request(METADATA)
                     .clientId("nobody")
-                    .dropRequest();
+                    .dropRequest()
+                    .mayNotFire();
         }
     }
 

@@ -71,6 +71,7 @@ public final class ZeroMqMessageFaults implements Triggered<ZeroMqMessageFaults>
     }
 
     private ZeroMqMessageFaults with(Firing other) {
+        active.demandLastCall();
         return new ZeroMqMessageFaults(rules, active, isToBinder, topic, other);
     }
 

@@ -31,6 +31,7 @@ class MessageFaultsTest extends LinkTestBase {
         Fault cut = link.faults().fromBinder().cut();
         sender.connect(link.endpoint());
         send(sender, messages);
+        link.await().until("the cut holds the handshake", () -> cut.timesFired() > 0);
         cut.close();
     }
 

@@ -64,6 +64,7 @@ class ProductionFailuresTest extends LinkTestBase {
         Fault cut = link.faults().fromBinder().cut();
         byte[] block = new byte[1 << 20];
         IntStream.range(0, 100).forEach(number -> publisher.send(block));
+        link.await().until("the cut holds a block", () -> cut.timesFired() > 0);
 
         cut.close();
 

@@ -186,7 +186,7 @@ class RawBytesTest {
         near.close();
 
         assertThat(far.getInputStream().read()).isEqualTo(-1);
-        assertThat(link.faults().message().drop().isActive()).isTrue();
+        assertThat(link.faults().message().drop().mayNotFire().isActive()).isTrue();
     }
 
     @Test

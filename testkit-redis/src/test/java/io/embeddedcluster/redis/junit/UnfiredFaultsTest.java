@@ -3,11 +3,13 @@ package io.embeddedcluster.redis.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.redis.RedisNodeFaults;
 import io.embeddedcluster.world.World;
 import io.lettuce.core.api.StatefulRedisConnection;
 import java.io.ByteArrayOutputStream;
@@ -16,13 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** The user learns about each fault that has tested nothing. */
+/** A fault that has tested nothing fails its test. */
 @Isolated("reads the standard error stream")
 class UnfiredFaultsTest {
 
@@ -61,7 +64,7 @@ class UnfiredFaultsTest {
     @Test
     void misspelledMomentFailsTheTestAndListsTheMoments() {
         assertThat(run("misspelled").getThrowable().orElseThrow())
-                .hasMessage("A fault never fired: wait for the moment of"
+                .hasMessageStartingWith("A fault never fired: wait for the moment of"
                         + " late-answer at INCR of key cuont, call 1. Its moment has not occurred. These moments have"
                         + " occurred: \"INCR of key count\" (2 times), \"GET of key count\" (once)");
         assertThat(lines()).isEmpty();
@@ -82,19 +85,63 @@ class UnfiredFaultsTest {
     void failedOrAbortedTestKeepsItsOwnResult() {
         assertThat(run("failing").getThrowable().orElseThrow()).hasMessageContaining("its own failure");
         assertThat(run("aborted").getStatus()).isEqualTo(TestExecutionResult.Status.ABORTED);
-        assertThat(lines()).hasSize(2).allMatch(line -> line.contains("No moment has occurred"));
     }
 
     @Test
-    void otherFaultsAndUnfinishedChainsGetOneLineEach() {
-        assertThat(run("idle").getThrowable()).isEmpty();
-        assertThat(lines())
+    void closedFaultsAndUnfinishedChainsFailTheTest() {
+        assertThat(run("idle").getThrowable().orElseThrow().getMessage().lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("never fired", "INCR of key closed"),
                         line -> assertThat(line).contains("never fired", "reset of DECR"),
                         line -> assertThat(line).contains("selected GET at", "loseAnswer()"),
                         line -> assertThat(line).contains("selected the moment INCR", "inject(fault)"),
                         line -> assertThat(line).contains("selected the schedule", "start()"));
+    }
+
+    @Test
+    void misspelledKeyFailsTheTestAndListsTheKeys() {
+        assertThat(run("misspelledKey")
+                        .getThrowable()
+                        .orElseThrow()
+                        .getMessage()
+                        .lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("key=cuont", "only about: key count.", "mayNotFire()"),
+                        line -> assertThat(line).contains("reset of DECR", "served only: INCR"),
+                        line -> assertThat(line).contains("counted only 1 of 2 calls"));
+    }
+
+    @Test
+    void faultOnALinkThatNoClientUsesFailsTheTest() {
+        assertThat(run("unusedLink").getThrowable().orElseThrow()).hasMessageContaining("never fired");
+    }
+
+    @Test
+    void faultThatChanceHasSparedPasses() {
+        assertThat(run("byChance").getThrowable()).isEmpty();
+    }
+
+    @Test
+    void faultOfAClassHasAllItsTestsToFire() {
+        var results = EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(ClassFaultsTestCase.class))
+                .execute();
+
+        results.testEvents().assertStatistics(tests -> tests.succeeded(2));
+        assertThat(results.containerEvents().failed().list())
+                .singleElement()
+                .asString()
+                .contains("never fired: reset of DECR")
+                .doesNotContain("of INCR");
+    }
+
+    @Test
+    void nodesWithNothingToSayCanBeSplit() {
+        try (RedisCluster redis = RedisCluster.builder().start()) {
+            redis.nodes().forEach(node -> node.kill());
+
+            assertThat(redis.faults().isolate(redis.nodes().get(0)).isActive()).isTrue();
+        }
     }
 
     @Test
@@ -122,6 +169,26 @@ class UnfiredFaultsTest {
     }
 
     @EmbeddedRedis(cluster = false)
+    static class ClassFaultsTestCase {
+        @BeforeAll
+        static void inject(RedisCluster redis) {
+            RedisNodeFaults faults = redis.faults().on(redis.nodes().get(0));
+            faults.command("INCR").delayResponse(Duration.ofMillis(1));
+            faults.command("DECR").reset();
+        }
+
+        @Test
+        void reads(StatefulRedisConnection<String, String> client) {
+            client.sync().get("count");
+        }
+
+        @Test
+        void counts(StatefulRedisConnection<String, String> client) {
+            client.sync().incr("count");
+        }
+    }
+
+    @EmbeddedRedis(cluster = false)
     @SuppressWarnings("CheckReturnValue") // These tests make the mistake on purpose.
     static class FaultsTestCase {
         @Test
@@ -129,6 +196,30 @@ class UnfiredFaultsTest {
             world.faults().at("INCR of key cuont").inject("late-answer");
             client.sync().get("count");
             client.sync().incr("count");
+            client.sync().incr("count");
+        }
+
+        @Test
+        void misspelledKey(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
+            RedisNodeFaults faults = redis.faults().on(redis.nodes().get(0));
+            faults.command("INCR").key("cuont").loseAnswer();
+            faults.command("DECR").reset();
+            faults.command("INCR").onCall(2).loseAnswer();
+            client.sync().incr("count");
+        }
+
+        @Test
+        void unusedLink(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
+            world.link("db", redis.nodes().get(0).address()).requests().cut();
+        }
+
+        @Test
+        void byChance(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
+            redis.faults()
+                    .on(redis.nodes().get(0))
+                    .command("INCR")
+                    .withProbability(1e-12)
+                    .reset();
             client.sync().incr("count");
         }
 
@@ -144,6 +235,7 @@ class UnfiredFaultsTest {
             Fault asked = world.faults().at("INCR of key other").inject("late-answer");
             Fault closed =
                     redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
+            world.faults().at("INCR of key third").inject("late-answer").mayNotFire();
             client.sync().incr("count");
             closed.close();
             assertThat(asked.timesFired() + closed.timesFired()).isZero();
@@ -166,6 +258,7 @@ class UnfiredFaultsTest {
             world.faults().at("INCR of key closed").inject("late-answer").close();
             redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
             redis.faults().on(redis.nodes().get(0)).command("GET").once();
+            redis.faults().clients().to(redis.nodes().get(0)); // a mere target fails no test
             world.faults().at("INCR").onCall(2);
             world.faults().schedule(1).killLeaders();
         }

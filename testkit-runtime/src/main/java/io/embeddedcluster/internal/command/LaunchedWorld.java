@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The clusters of a stand-alone program, joined in one world. Threading: the main thread; any thread can close it. */
@@ -128,9 +129,21 @@ public final class LaunchedWorld implements AutoCloseable {
         return commands;
     }
 
+    /** Names each fault that has never fired, and returns whether there was one. Scripts read the standard output. */
+    synchronized boolean reportUnfiredFaults() {
+        List<String> unfired = Stream.concat(
+                        systems.stream().map(Launched::cluster),
+                        world == null ? Stream.empty() : world.links().stream())
+                .flatMap(member -> ClusterParts.of(member).active().unfired().takeUnlessTestRuns().stream())
+                .toList();
+        unfired.forEach(System.err::println);
+        return !unfired.isEmpty();
+    }
+
     /** Closes all clusters, even if one of them reports a defect. */
     @Override
     public synchronized void close() {
+        reportUnfiredFaults();
         List<Runnable> closings = new ArrayList<>();
         if (world != null) {
             closings.add(world::close);

@@ -135,7 +135,8 @@ public final class ProgramOptions {
         try (LaunchedWorld world = LaunchedWorld.start(systems, ofWorld.seed, history)) {
             CommandLine commandLine = Objects.requireNonNull(command).commandLine();
             program.announce(world::close, world.open(ofWorld.links, ofWorld.databases), commandLine.getOut());
-            return obey(world.commands(), commandLine);
+            int status = obey(world.commands(), commandLine);
+            return world.reportUnfiredFaults() && failOnError ? CommandLine.ExitCode.SOFTWARE : status;
         }
     }
 

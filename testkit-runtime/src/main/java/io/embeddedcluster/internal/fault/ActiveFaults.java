@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,7 @@ public final class ActiveFaults {
     private final List<ActiveFault> active;
     private final UnfiredFaults unfired;
     private final List<CountDownLatch> actions = new CopyOnWriteArrayList<>();
+    private volatile boolean needsLastCall;
 
     /** Begins without faults. */
     public ActiveFaults(Engine engine) {
@@ -36,18 +36,30 @@ public final class ActiveFaults {
 
     /**
      * Returns the same faults for a chain of calls that has only selected a target so far. The last call of the chain must call {@link #require},
-     * {@link #add} or {@link #endChain} on the result. Otherwise the user gets a line.
+     * {@link #add} or {@link #endChain} on the result. Otherwise the user gets a line, and after {@link #demandLastCall} the test fails.
      *
      * @param selection as in {@code the disk of broker-1}
      * @param lastCall an example, such as {@code full()}
      */
     public ActiveFaults beginChain(String selection, String lastCall) {
         ActiveFaults chain = new ActiveFaults(engine, active, unfired);
-        unfired.add(
-                chain,
-                () -> Optional.of("The test has selected " + selection
-                        + ", but has injected no fault (expected: a last call such as " + lastCall + ")"));
+        String line = "The test has selected " + selection
+                + ", but has injected no fault (expected: a last call such as " + lastCall + ")";
+        unfired.add(chain, () -> {
+            if (!chain.needsLastCall) {
+                unfired.printNow(line);
+            }
+            return chain.needsLastCall ? Optional.of(line) : Optional.empty();
+        });
         return chain;
+    }
+
+    /**
+     * Notes that the chain of {@link #beginChain} has begun to describe its fault, as {@code once()} does. A mere target, such as a link in a
+     * field, can serve other tests, and need not get a fault.
+     */
+    public void demandLastCall() {
+        needsLastCall = true;
     }
 
     /** Notes that the chain of {@link #beginChain} has got its last call. */
@@ -91,36 +103,28 @@ public final class ActiveFaults {
     }
 
     /**
-     * Makes a fault fail its test if the fault never fires, and the test neither asks nor closes it.
+     * Adds to a fault what its engine does not know.
      *
      * @param fault a result of {@link #add}
      * @param explanation says why the fault has not fired
-     * @param whenClosed runs when the fault ends
+     * @param whenClosed runs after the fault has ended
      */
-    public void demandFiring(Fault fault, Supplier<String> explanation, Runnable whenClosed) {
+    public void explain(Fault fault, Supplier<String> explanation, Runnable whenClosed) {
         ((ActiveFault) fault).explanation = explanation;
-        ((ActiveFault) fault).endedBy(whenClosed);
+        ((ActiveFault) fault).whenClosed = whenClosed;
     }
 
-    /**
-     * Returns the failure of a test that has left a fault of {@link #demandFiring} unfired. The fault then gets no line.
-     *
-     * @param isOfTest gets a fault, and the thread that has injected it
-     */
-    public Optional<AssertionError> takeFailure(BiPredicate<Fault, Thread> isOfTest) {
-        List<String> complaints = unfired.take(entry -> entry.subject() instanceof ActiveFault fault
-                && fault.explanation != null
-                && fault.isInForce()
-                && isOfTest.test(fault, entry.thread()));
-        return complaints.isEmpty() ? Optional.empty() : Optional.of(new AssertionError(String.join("\n", complaints)));
+    /** Notes that a test has injected this result of {@link #add} at a moment. */
+    public void noteAtMoment(Fault fault) {
+        ((ActiveFault) fault).isAtMoment = true;
     }
 
-    /** Ends each fault of {@link #demandFiring} that has fired, unless the thread of another test has injected it. Returns their number. */
+    /** Ends each fault of {@link #noteAtMoment} that has fired, unless the thread of another test has injected it. Returns their number. */
     int endFiredAtMoments() {
         List<ActiveFault> fired;
         synchronized (active) {
             fired = active.stream()
-                    .filter(fault -> fault.explanation != null)
+                    .filter(fault -> fault.isAtMoment)
                     .filter(fault -> fault.thread.equals(Thread.currentThread()) || !fault.thread.isAlive())
                     .filter(fault -> fault.injected.timesFired() > 0)
                     .toList();
@@ -140,15 +144,10 @@ public final class ActiveFaults {
         return actions.stream().anyMatch(end -> end.getCount() > 0);
     }
 
-    /** Prints one line for each fault that has ended without firing, and for each chain without its last call. */
-    public void reportEnded() {
-        unfired.print(entry -> !(entry.subject() instanceof ActiveFault fault && fault.isInForce()));
-    }
-
     /**
-     * Reports all faults that never fired, and closes their cluster.
+     * Closes the cluster of these faults.
      *
-     * @throws AssertionError as {@link #takeFailure} returns it
+     * @throws AssertionError if a fault has never fired, and no end of a test reports it
      */
     public void closeCluster(Runnable closing) {
         RunningClusters.close(engine, () -> closeNow(closing));
@@ -157,8 +156,7 @@ public final class ActiveFaults {
     private void closeNow(Runnable closing) {
         Optional<AssertionError> failure;
         try {
-            failure = takeFailure((fault, thread) -> true);
-            unfired.print(entry -> true);
+            failure = UnfiredFaults.failure(unfired.takeUnlessTestRuns());
         } finally {
             closing.run();
         }
@@ -192,6 +190,8 @@ public final class ActiveFaults {
         private final List<Runnable> waits = new CopyOnWriteArrayList<>();
 
         private volatile @Nullable Supplier<String> explanation;
+        private volatile Runnable whenClosed = () -> {};
+        private volatile boolean isAtMoment;
 
         ActiveFault(String description, InjectedFault injected, boolean isListed) {
             this.description = description;
@@ -211,19 +211,25 @@ public final class ActiveFaults {
         }
 
         @Override
-        public boolean isActive() {
+        public Fault mayNotFire() {
             unfired.remove(this);
-            return isInForce();
+            return this;
         }
 
+        /** The end of a fault that has given up fails with a better reason. */
         private Optional<String> complaint() {
-            Supplier<String> reason = explanation;
-            return injected.timesFired() > 0
-                    ? Optional.empty()
-                    : Optional.of("A fault never fired: " + description + (reason == null ? "" : ". " + reason.get()));
+            if (injected.wasReached() || injected.hasGivenUp()) {
+                return Optional.empty();
+            }
+            Optional<String> reason = injected.whyNotReached()
+                    .or(() -> Optional.ofNullable(explanation).map(Supplier::get));
+            return Optional.of("A fault never fired: " + description + "."
+                    + reason.map(" "::concat).orElse("")
+                    + " If a fault may stay unused, call mayNotFire() on it, or read timesFired().");
         }
 
-        private boolean isInForce() {
+        @Override
+        public boolean isActive() {
             synchronized (active) {
                 return active.contains(this) && !injected.hasGivenUp();
             }
@@ -242,7 +248,7 @@ public final class ActiveFaults {
 
         private Fault endedBy(Runnable wait) {
             waits.add(wait);
-            if (!isInForce()) {
+            if (!isActive()) {
                 wait.run(); // the fault has ended already
             }
             return this;
@@ -256,7 +262,11 @@ public final class ActiveFaults {
                 }
             }
             waits.forEach(Runnable::run);
-            injected.end();
+            try {
+                injected.end();
+            } finally {
+                whenClosed.run();
+            }
             long count = injected.timesFired();
             engine.record("heal", description + " fired=" + count);
             if (count > 0) {

@@ -45,6 +45,7 @@ public record ClockInjector(Engine engine, ActiveFaults active, String node) imp
     private Fault goWrong(String how, ClockError error) {
         String description = "clock of " + node + " " + how;
         active.require(NodeCapability.CLOCK_FAULTS, description);
-        return active.add(description, engine.clocks().disturb(node, error));
+        return active.add(description, engine.clocks().disturb(node, error))
+                .mayNotFire(); // the node decides when it reads its clock
     }
 }

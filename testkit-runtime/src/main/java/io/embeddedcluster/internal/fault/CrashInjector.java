@@ -20,6 +20,7 @@ public record CrashInjector(Engine engine, ActiveFaults active, Set<String> node
         implements CrashPoints {
 
     private CrashPoints with(Firing value) {
+        active.demandLastCall();
         return new CrashInjector(engine, active, nodes, event, value);
     }
 

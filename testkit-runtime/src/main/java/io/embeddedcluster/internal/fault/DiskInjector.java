@@ -21,17 +21,22 @@ public record DiskInjector(Engine engine, ActiveFaults active, String node, Reco
 
     @Override
     public DiskFaults times(int count) {
-        return new DiskInjector(engine, active, node, recordFiles, firing.times(count));
+        return with(firing.times(count));
     }
 
     @Override
     public DiskFaults onCall(int number) {
-        return new DiskInjector(engine, active, node, recordFiles, firing.onCall(number));
+        return with(firing.onCall(number));
     }
 
     @Override
     public DiskFaults withProbability(double probability) {
-        return new DiskInjector(engine, active, node, recordFiles, firing.withProbability(probability));
+        return with(firing.withProbability(probability));
+    }
+
+    private DiskFaults with(Firing other) {
+        active.demandLastCall();
+        return new DiskInjector(engine, active, node, recordFiles, other);
     }
 
     DiskFaults drawingFrom(String stream) {

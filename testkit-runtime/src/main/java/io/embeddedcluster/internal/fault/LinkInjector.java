@@ -4,6 +4,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import java.util.List;
@@ -32,7 +33,7 @@ public record LinkInjector(Engine engine, ActiveFaults active, List<LinkName> li
     /** Adds a toxic to the links, with its own description. */
     Fault add(Toxic toxic, String description) {
         active.require(NodeCapability.LINK_FAULTS, description);
-        return active.add(description, engine.links().disturb(links, description, toxic, share));
+        return added(description, engine.links().disturb(links, description, toxic, share));
     }
 
     @Override
@@ -61,7 +62,16 @@ public record LinkInjector(Engine engine, ActiveFaults active, List<LinkName> li
     private Fault forget(String what, boolean resetsSender) {
         String description = describe(what + links);
         active.require(NodeCapability.LINK_FAULTS, description);
-        return active.add(description, engine.links().forget(links, description, share, resetsSender));
+        return added(description, engine.links().forget(links, description, share, resetsSender));
+    }
+
+    /** The test decides neither when servers talk with each other, nor which connections chance spares. */
+    private Fault added(String description, InjectedFault injected) {
+        Fault fault = active.add(description, injected);
+        boolean hasClients = links.stream()
+                .anyMatch(
+                        link -> link.from().equals(LinkName.CLIENT) || link.to().equals(LinkName.CLIENT));
+        return hasClients && share == 1 ? fault : fault.mayNotFire();
     }
 
     private String describe(String fault) {

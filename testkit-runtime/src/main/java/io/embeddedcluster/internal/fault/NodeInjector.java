@@ -69,6 +69,7 @@ public class NodeInjector {
         }
         String description = nodes + " " + factor + " times as slow";
         active.require(NodeCapability.SLOW_DOWN, description);
-        return active.add(description, engine.processes().slowDown(nodes, factor));
+        return active.add(description, engine.processes().slowDown(nodes, factor))
+                .mayNotFire(); // the nodes may have no work
     }
 }

@@ -46,6 +46,11 @@ final class RecordedRequests {
             }
 
             @Override
+            public Fault mayNotFire() {
+                return this;
+            }
+
+            @Override
             public boolean isActive() {
                 return watch.isActive();
             }

@@ -89,7 +89,9 @@ public final class RequestChoice {
     }
 
     RequestChoice firing(UnaryOperator<Firing> change) {
-        return new RequestChoice(engine, active, nodes, request, apis, about, change.apply(firing));
+        Firing changed = change.apply(firing);
+        active.demandLastCall();
+        return new RequestChoice(engine, active, nodes, request, apis, about, changed);
     }
 
     Fault disturb(
@@ -98,12 +100,19 @@ public final class RequestChoice {
         if (killsNode) {
             active.require(NodeCapability.KILL, description);
         }
+        OtherRequests others = new OtherRequests();
+        Predicate<EdgeRequest> chosen = asked -> {
+            boolean isChosen = contains(asked);
+            if (!isChosen) {
+                others.add(asked, apis.test(asked.api()));
+            }
+            return isChosen;
+        };
         InjectedFault injected = engine.edges()
-                .disturb(nodes, description, new RequestFault(this::contains, firing, ofRequest, ofAnswer, killsNode));
-        return active.add(description, InjectedFault.of(injected::timesFired, () -> {
-            injected.end();
-            whenEnded.run();
-        }));
+                .disturb(nodes, description, new RequestFault(chosen, firing, ofRequest, ofAnswer, killsNode));
+        Fault fault = active.add(description, injected);
+        active.explain(fault, others::explain, whenEnded);
+        return fault;
     }
 
     RequestLog record() {

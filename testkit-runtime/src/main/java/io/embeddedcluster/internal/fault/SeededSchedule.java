@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
  * @param isInOrder whether the schedule follows the order of the list, and ends with it
  * @param kept the numbers of the faults that are not left out; empty if the schedule leaves out no fault
  * @param patience how long a fault for the application waits for its subject
+ * @param whenKindsAreChosen notes that the test must start this schedule
  */
 public record SeededSchedule(
         Supplier<List<ChaosTarget>> targets,
@@ -37,7 +38,8 @@ public record SeededSchedule(
         Optional<List<Integer>> kept,
         Duration every,
         Duration during,
-        Duration patience)
+        Duration patience,
+        Runnable whenKindsAreChosen)
         implements FaultSchedule {
 
     private static final String SCHEDULE = "a schedule of faults";
@@ -56,8 +58,21 @@ public record SeededSchedule(
      * @param targets not empty
      */
     public static SeededSchedule of(Supplier<List<ChaosTarget>> targets, long seed) {
+        return of(targets, seed, () -> {});
+    }
+
+    private static SeededSchedule of(Supplier<List<ChaosTarget>> targets, long seed, Runnable whenKindsAreChosen) {
         return new SeededSchedule(
-                targets, seed, List.of(), List.of(), false, Optional.empty(), EVERY, DURING, Engine.WAIT_LIMIT);
+                targets,
+                seed,
+                List.of(),
+                List.of(),
+                false,
+                Optional.empty(),
+                EVERY,
+                DURING,
+                Engine.WAIT_LIMIT,
+                whenKindsAreChosen);
     }
 
     /** As {@link #of}, for a test that must start the schedule. Only the start of a schedule asks for its targets. */
@@ -68,7 +83,8 @@ public record SeededSchedule(
                     chain.endChain();
                     return targets.get();
                 },
-                seed);
+                seed,
+                chain::demandLastCall);
     }
 
     /** {@return a schedule with the default times for the members of a world} */
@@ -78,26 +94,33 @@ public record SeededSchedule(
 
     @Override
     public SeededSchedule with(FaultKind... more) {
+        whenKindsAreChosen.run();
         List<FaultKind> all = new ArrayList<>(kinds);
         all.addAll(List.of(more));
-        return new SeededSchedule(targets, seed, all, applicationFaults, isInOrder, kept, every, during, patience);
+        return new SeededSchedule(
+                targets, seed, all, applicationFaults, isInOrder, kept, every, during, patience, whenKindsAreChosen);
     }
 
     @Override
     public SeededSchedule withApplicationFaults(ApplicationFault... more) {
+        whenKindsAreChosen.run();
         List<ApplicationFault> all = new ArrayList<>(applicationFaults);
         all.addAll(List.of(more));
-        return new SeededSchedule(targets, seed, kinds, all, isInOrder, kept, every, during, patience);
+        return new SeededSchedule(
+                targets, seed, kinds, all, isInOrder, kept, every, during, patience, whenKindsAreChosen);
     }
 
     /** {@return this schedule with another limit for the wait for a subject} */
     public SeededSchedule withPatience(Duration time) {
-        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, every, during, time);
+        return new SeededSchedule(
+                targets, seed, kinds, applicationFaults, isInOrder, kept, every, during, time, whenKindsAreChosen);
     }
 
     @Override
     public SeededSchedule inOrder(FaultKind... those) {
-        return new SeededSchedule(targets, seed, List.of(those), List.of(), true, kept, every, during, patience);
+        whenKindsAreChosen.run();
+        return new SeededSchedule(
+                targets, seed, List.of(those), List.of(), true, kept, every, during, patience, whenKindsAreChosen);
     }
 
     @Override
@@ -107,19 +130,30 @@ public record SeededSchedule(
             throw new IllegalArgumentException("only: " + sorted.get(0) + " (expected: numbers from 1)");
         }
         return new SeededSchedule(
-                targets, seed, kinds, applicationFaults, isInOrder, Optional.of(sorted), every, during, patience);
+                targets,
+                seed,
+                kinds,
+                applicationFaults,
+                isInOrder,
+                Optional.of(sorted),
+                every,
+                during,
+                patience,
+                whenKindsAreChosen);
     }
 
     @Override
     public SeededSchedule every(Duration time) {
         Durations.requirePositive("every", time);
-        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, time, during, patience);
+        return new SeededSchedule(
+                targets, seed, kinds, applicationFaults, isInOrder, kept, time, during, patience, whenKindsAreChosen);
     }
 
     @Override
     public SeededSchedule during(Duration time) {
         Durations.requirePositive("during", time);
-        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, every, time, patience);
+        return new SeededSchedule(
+                targets, seed, kinds, applicationFaults, isInOrder, kept, every, time, patience, whenKindsAreChosen);
     }
 
     @Override

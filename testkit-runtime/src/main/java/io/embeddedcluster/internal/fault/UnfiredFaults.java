@@ -1,14 +1,15 @@
 package io.embeddedcluster.internal.fault;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Reports the faults of one cluster that have tested nothing: faults that never fired, and chains of calls that lack their last call.
- * It names them only at the end of a test or of the cluster, because a test can still ask a fault after it has closed the fault.
+ * Knows the faults of one cluster that have tested nothing: faults that never fired, and chains of calls that lack their last call.
+ * They fail their test only at its end, because a test can still ask a fault after it has closed the fault.
  *
  * <p>Threading: any thread.
  */
@@ -20,14 +21,18 @@ public final class UnfiredFaults {
     private static final ThreadLocal<Boolean> IS_OF_TESTKIT = ThreadLocal.withInitial(() -> false);
 
     /** @param complaint empty if the fault has fired */
-    record Entry(Object subject, Thread thread, Supplier<Optional<String>> complaint) {}
+    private record Entry(long number, Object subject, Thread thread, Supplier<Optional<String>> complaint) {}
 
     private final List<Entry> entries = new ArrayList<>();
+    private long nextNumber;
+    private long firstNumberOfTests;
+    private int runningTests;
+    private boolean haveTestsOverlapped;
     private boolean isSilent;
 
     UnfiredFaults() {}
 
-    /** Runs steps in which the testkit itself injects faults on this thread, as a schedule does. Such faults get no line. */
+    /** Runs steps in which the testkit itself injects faults on this thread, as a schedule does. Such faults need not fire. */
     public static <T> T ignoring(Supplier<T> steps) {
         boolean before = IS_OF_TESTKIT.get();
         IS_OF_TESTKIT.set(true);
@@ -46,6 +51,11 @@ public final class UnfiredFaults {
         });
     }
 
+    /** {@return the failure of a test with these complaints; empty without a complaint} */
+    public static Optional<AssertionError> failure(Collection<String> complaints) {
+        return complaints.isEmpty() ? Optional.empty() : Optional.of(new AssertionError(String.join("\n", complaints)));
+    }
+
     /** Reports nothing from now on. In a case of an exploration, any fault can keep another fault from firing. */
     public synchronized void silence() {
         isSilent = true;
@@ -54,7 +64,7 @@ public final class UnfiredFaults {
 
     synchronized void add(Object subject, Supplier<Optional<String>> complaint) {
         if (!isSilent && !IS_OF_TESTKIT.get() && entries.size() < MOST_ENTRIES) {
-            entries.add(new Entry(subject, Thread.currentThread(), complaint));
+            entries.add(new Entry(nextNumber++, subject, Thread.currentThread(), complaint));
         }
     }
 
@@ -62,30 +72,62 @@ public final class UnfiredFaults {
         entries.removeIf(entry -> entry.subject() == subject);
     }
 
-    /** Forgets some entries, and returns their complaints. */
-    List<String> take(Predicate<Entry> isChosen) {
-        return snapshot().stream()
-                .filter(isChosen)
-                .flatMap(entry -> {
-                    remove(entry.subject());
-                    return entry.complaint().get().stream();
-                })
+    /** Counts one more test that uses the cluster. Older faults, such as those of a {@code @BeforeAll} method, do not belong to it. */
+    public synchronized void testBegins() {
+        haveTestsOverlapped = runningTests > 0;
+        if (runningTests++ == 0) {
+            firstNumberOfTests = nextNumber;
+        }
+    }
+
+    /** Counts one test less, and takes its complaints. If tests have overlapped, only the faults of this thread belong to the test. */
+    public List<String> testEnds() {
+        long firstNumber;
+        boolean isAlone;
+        synchronized (this) {
+            runningTests--;
+            firstNumber = firstNumberOfTests;
+            isAlone = !haveTestsOverlapped;
+        }
+        return take(entry -> entry.number() >= firstNumber && (isAlone || isOfThisThread(entry)));
+    }
+
+    /** Takes the complaints about the faults that this thread has injected. */
+    public List<String> takeOfThisThread() {
+        return take(UnfiredFaults::isOfThisThread);
+    }
+
+    private static boolean isOfThisThread(Entry entry) {
+        return entry.thread().equals(Thread.currentThread());
+    }
+
+    /** Takes all complaints, unless a test runs: its end takes them, and knows whether the test has failed already. */
+    public List<String> takeUnlessTestRuns() {
+        synchronized (this) {
+            if (runningTests > 0) {
+                return List.of();
+            }
+        }
+        return take(entry -> true);
+    }
+
+    /** Forgets some entries, and returns their complaints. A fault may ask its node, so this method holds no lock meanwhile. */
+    private List<String> take(Predicate<Entry> isChosen) {
+        List<Entry> chosen;
+        synchronized (this) {
+            chosen = entries.stream().filter(isChosen).toList();
+            entries.removeIf(isChosen);
+        }
+        return chosen.stream()
+                .flatMap(entry -> entry.complaint().get().stream())
+                .distinct()
                 .toList();
     }
 
-    private synchronized List<Entry> snapshot() {
-        return List.copyOf(entries);
-    }
-
-    /** Prints a line about a fault that has fired, but has tested nothing. */
+    /** Prints a line about a fault that has fired, but has tested nothing. Many tests have no logger. */
     public synchronized void printNow(String line) {
         if (!isSilent) {
             System.err.println(line);
         }
-    }
-
-    /** Many tests have no logger, and scripts read the standard output of the stand-alone program. */
-    void print(Predicate<Entry> isChosen) {
-        take(isChosen).stream().distinct().forEach(System.err::println);
     }
 }

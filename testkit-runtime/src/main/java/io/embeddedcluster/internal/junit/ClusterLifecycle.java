@@ -3,9 +3,12 @@ package io.embeddedcluster.internal.junit;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
+import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Method;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -19,6 +22,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** Starts the cluster of a test before the test, and removes the faults of the test after it. */
 abstract class ClusterLifecycle extends FailureReports
         implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+
+    private static final String FAULTS_OF_CLASS = "faults of the class";
 
     final ClusterSystem<?, ?> system;
 
@@ -51,9 +56,17 @@ abstract class ClusterLifecycle extends FailureReports
         if (faults != before) {
             faults.testBegins();
             store.put(FaultCleanup.class, faults);
+            ClusterDeclaration.store(system, outermostClass(context)).put(FAULTS_OF_CLASS, faults);
             markBeginning(context);
             FilledFields.followCluster(system, context);
         }
+    }
+
+    private static ExtensionContext outermostClass(ExtensionContext context) {
+        return context.getParent()
+                .filter(parent -> parent.getTestClass().isPresent())
+                .map(ClusterLifecycle::outermostClass)
+                .orElse(context);
     }
 
     /** Remembers when a test begins, so that its failure does not show the findings of earlier tests. */
@@ -112,15 +125,13 @@ abstract class ClusterLifecycle extends FailureReports
     public void afterEach(ExtensionContext context) {
         FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FaultCleanup.class, FaultCleanup.class);
         if (faults != null) {
-            Optional<AssertionError> unfired =
-                    context.getExecutionException().isPresent() ? Optional.empty() : faults.unfiredMoment();
+            List<String> unfired = new ArrayList<>(faults.takeUnfired());
+            List<RunningCluster> links = TestWorlds.links(context);
+            links.forEach(link ->
+                    unfired.addAll(ClusterParts.of(link).active().unfired().takeUnlessTestRuns()));
             faults.testEnds(ordersItsMethods(context));
-            TestWorlds.links(context).forEach(link -> link.faults().heal());
-            TestWorlds.links(context)
-                    .forEach(link -> ClusterParts.of(link).active().reportEnded());
-            if (unfired.isPresent()) {
-                throw unfired.get();
-            }
+            links.forEach(link -> link.faults().heal());
+            failFor(unfired, context);
         }
         ClusterDeclaration.find(system, context)
                 .flatMap(ClusterDeclaration::runningCluster)
@@ -132,9 +143,22 @@ abstract class ClusterLifecycle extends FailureReports
         JunitExplorer.declaredTestEnds(context);
     }
 
+    /** The faults of a {@code @BeforeAll} method have all tests of the class to fire, also the nested tests. */
     @Override
     public void afterAll(ExtensionContext context) {
+        FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FAULTS_OF_CLASS, FaultCleanup.class);
+        List<String> unfired = faults == null ? List.of() : faults.takeUnfiredOfClass();
         JunitExplorer.declaredClassEnds(context);
+        failFor(unfired, context);
+    }
+
+    /** A test that has failed or was aborted keeps its own result. */
+    private static void failFor(List<String> unfired, ExtensionContext context) {
+        if (context.getExecutionException().isEmpty()) {
+            UnfiredFaults.failure(unfired).ifPresent(failure -> {
+                throw failure;
+            });
+        }
     }
 
     /** The tests of such a class can be the steps of one story, in which one step kills a node and a later step starts it. */

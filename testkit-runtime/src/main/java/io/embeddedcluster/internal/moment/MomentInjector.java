@@ -34,7 +34,9 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
 
     @Override
     public MomentFaults onCall(int number) {
-        return new MomentInjector(moments, chain, threads, moment, number);
+        MomentFaults ofCall = new MomentInjector(moments, chain, threads, moment, number);
+        chain.demandLastCall();
+        return ofCall;
     }
 
     @Override
@@ -54,7 +56,8 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
         // Such a fault fails no test, because a correction can remove its target, such as the lifetime of a key.
         armed.whenWithoutTarget(() -> chain.unfired().printNow("A fault had nothing to act on: " + aim));
         Fault injected = armed.arm();
-        chain.demandFiring(injected, seen::explain, () -> {
+        chain.noteAtMoment(injected);
+        chain.explain(injected, seen::explain, () -> {
             removal.run();
             endOfThreads.run();
         });

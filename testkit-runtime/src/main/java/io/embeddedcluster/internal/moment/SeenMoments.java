@@ -56,7 +56,7 @@ final class SeenMoments implements Moments.Listener {
     synchronized String explain() {
         return countsByName.isEmpty()
                 ? "No moment has occurred since the test injected the fault."
-                : reason() + " These moments have occurred: " + names();
+                : reason() + " These moments have occurred: " + names() + ".";
     }
 
     private String reason() {

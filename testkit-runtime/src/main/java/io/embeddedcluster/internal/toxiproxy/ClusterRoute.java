@@ -10,7 +10,10 @@ import io.embeddedcluster.internal.fault.LinkInjector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy for the links between two ends of a cluster. Its toxics are faults of the cluster, and healing the faults removes them. */
+/**
+ * A proxy for the links between two ends of a cluster. Its toxics are faults of the cluster, and healing the faults removes them.
+ * They need not fire: tests for Toxiproxy add a toxic to both directions, and then the first toxic keeps all data from the second.
+ */
 final class ClusterRoute implements Route {
 
     private final ClusterNode to;
@@ -52,7 +55,7 @@ final class ClusterRoute implements Route {
     @Override
     public void shut() {
         if (shut == null) {
-            shut = both.cut();
+            shut = both.cut().mayNotFire();
             both.reset();
         }
     }
@@ -79,7 +82,9 @@ final class ClusterRoute implements Route {
         }
 
         private void begin(Toxic toxic, double toxicity) {
-            fault = toxicity == 0 ? null : links.onSomeConnections(toxicity).add(toxic);
+            fault = toxicity == 0
+                    ? null
+                    : links.onSomeConnections(toxicity).add(toxic).mayNotFire();
         }
 
         @Override

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The faults of all members of a world. Threading: any thread but an event loop. */
 record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) implements WorldFaults {
@@ -54,7 +55,7 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
         links.keySet().forEach(owner -> owner.active().require(NodeCapability.LINK_FAULTS, description));
         List<InjectedFault> cuts = new ArrayList<>();
         links.forEach((owner, own) -> cuts.add(owner.engine().links().disturb(own, description, new Toxic.Cut(), 1)));
-        return members.get()
+        Fault split = members.get()
                 .get(0)
                 .active()
                 .add(
@@ -64,6 +65,11 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
                                         .mapToLong(InjectedFault::timesFired)
                                         .sum(),
                                 () -> cuts.forEach(InjectedFault::end)));
+        // Nodes may have nothing to say to each other.
+        return Stream.concat(one.stream(), other.stream())
+                        .allMatch(end -> end.owner().isPresent())
+                ? split.mayNotFire()
+                : split;
     }
 
     /** A node knows a node of another cluster only by its address. */

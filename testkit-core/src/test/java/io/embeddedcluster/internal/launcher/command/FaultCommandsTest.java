@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.Properties;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -105,6 +106,10 @@ class FaultCommandsTest {
     void aBugIsPlantedByItsName() {
         assertThat(answer("plant commits-aborted-transactions"))
                 .isEqualTo("ok planted bug COMMITS_ABORTED_TRANSACTIONS");
+        assertThat(ClusterParts.of(cluster).active().unfired().takeOfThisThread())
+                .singleElement()
+                .asString()
+                .startsWith("A fault never fired: planted bug COMMITS_ABORTED_TRANSACTIONS");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.Answer;
 import io.embeddedcluster.internal.command.CommandLoop;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.io.File;
 import java.util.Set;
 import java.util.TreeSet;
@@ -158,6 +159,9 @@ class RefusedCommandsTest {
 
     @AfterAll
     static void close() {
+        // A refused command has not reached the last call of its fault.
+        assertThat(ClusterParts.of(cluster).active().unfired().takeUnlessTestRuns())
+                .allMatch(line -> line.contains("has injected no fault"));
         cluster.close();
     }
 

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.bridge.CollectingRun;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
 /** The clusters that this module serves, and what the present test does with them. */
@@ -30,7 +32,7 @@ public final class Served {
     private static final Deque<Map.Entry<Object, RunningCluster>> ALL = new ConcurrentLinkedDeque<>();
 
     private static final Map<RunningCluster, Set<String>> NEEDED_SETTINGS = new ConcurrentHashMap<>();
-    private static final Queue<RuntimeException> DEFECTS = new ConcurrentLinkedQueue<>();
+    private static final Queue<Throwable> DEFECTS = new ConcurrentLinkedQueue<>();
 
     /** The clusters for which the test of this thread has asked. */
     private static final InheritableThreadLocal<Loans> LOANS = new InheritableThreadLocal<>();
@@ -100,16 +102,19 @@ public final class Served {
     private static void keepDefectOf(Runnable closing) {
         try {
             closing.run();
-        } catch (RuntimeException defect) {
+        } catch (RuntimeException | AssertionError defect) {
             DEFECTS.add(defect);
         }
     }
 
-    /** Throws the exception of a node whose cluster has been closed since the last call. */
+    /** Throws what the end of a cluster has thrown since the last call: the exception of a node, or a fault of a class that never fired. */
     public static void requireNoDefect() {
-        RuntimeException defect = DEFECTS.poll();
+        Throwable defect = DEFECTS.poll();
+        if (defect instanceof AssertionError unfired) {
+            throw unfired;
+        }
         if (defect != null) {
-            throw defect;
+            throw (RuntimeException) defect;
         }
     }
 
@@ -181,15 +186,19 @@ public final class Served {
                 .ifPresent(Served::explain);
     }
 
-    /** Ends the faults and the worlds of the test of this thread. Returns the failure if a fault at a moment has never fired. */
+    /** Ends the faults and the worlds of the test of this thread. Returns the failure if a fault has never fired. */
     public static Optional<AssertionError> testEnds() {
         Loans loans = Objects.requireNonNullElseGet(LOANS.get(), Loans::new);
         LOANS.remove();
         List<StoredCluster<?>> open = loans.clusters.values().stream()
                 .filter(stored -> !ClusterParts.of(stored.cluster()).engine().isClosed())
                 .toList();
-        List<AssertionError> unfired = open.stream()
-                .flatMap(stored -> stored.faults().unfiredMoment().stream())
+        List<String> unfired = Stream.concat(
+                        loans.clusters.values().stream().flatMap(stored -> stored.faults().takeUnfired().stream()),
+                        loans.worlds.stream()
+                                .flatMap(world -> world.links().stream())
+                                .flatMap(
+                                        link -> ClusterParts.of(link).active().unfired().takeUnlessTestRuns().stream()))
                 .toList();
         for (StoredCluster<?> stored : open) {
             stored.faults().testEnds(false);
@@ -197,6 +206,6 @@ public final class Served {
         }
         loans.worlds.forEach(JoinedWorld::close);
         loans.endOfKeeping.ifPresent(Runnable::run);
-        return unfired.stream().findFirst();
+        return UnfiredFaults.failure(unfired);
     }
 }

@@ -27,7 +27,7 @@ final class MachineDisks implements Disks {
                 effect.endsRun() ? () -> trigger.fires() && end(slot, description) : trigger::fires,
                 live.faultRandom("parts: " + description + fault.firing().stream()));
         Runnable removal = slot.disk().install(rule);
-        return InjectedFault.of(trigger::firedCount, () -> {
+        return trigger.fault(() -> {
             removal.run();
             if (effect.endsRun()) {
                 slot.settle();

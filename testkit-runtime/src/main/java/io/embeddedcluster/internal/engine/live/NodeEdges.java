@@ -98,7 +98,7 @@ final class NodeEdges implements Edges {
                 }
             }
         }
-        return InjectedFault.of(trigger::firedCount, () -> removals.forEach(Runnable::run));
+        return trigger.fault(() -> removals.forEach(Runnable::run));
     }
 
     /** Installs a rule before or after the other rules of an edge. */

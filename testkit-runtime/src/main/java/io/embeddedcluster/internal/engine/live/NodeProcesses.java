@@ -26,7 +26,7 @@ final class NodeProcesses implements Processes {
                 throw live.slot(event.node()).endNow(fault.losesPower(), description);
             }
         });
-        return InjectedFault.of(trigger::firedCount, () -> {
+        return trigger.fault(() -> {
             removal.run();
             nodes.forEach(node -> live.slot(node).settle());
         });

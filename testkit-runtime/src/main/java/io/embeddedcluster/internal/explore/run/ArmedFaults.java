@@ -19,7 +19,9 @@ import java.util.Optional;
 record ArmedFaults(List<ArmedFault> all, List<Fault> handles) {
 
     static ArmedFaults arm(List<ArmedFault> prepared) {
-        return new ArmedFaults(prepared, prepared.stream().map(ArmedFault::arm).toList());
+        return new ArmedFaults(
+                prepared,
+                prepared.stream().map(fault -> fault.arm().mayNotFire()).toList());
     }
 
     /** {@return the faults that have come, oldest first} */

@@ -74,7 +74,7 @@ final class FaultExecution implements Run.Execution {
         world = trial.world();
         Moments moments = world.moments();
         Baselines baselines = run.baselines();
-        world.members().forEach(member -> member.active().unfired().silence());
+        excuseFaultsOfTest();
         recorder = new Recorder(trial, callers, baselines.usual());
         progress = Progress.begin(moments, baselines.progressRule());
         List<ArmedFault> prepared = early.map(begun -> begun.faults().all())
@@ -94,6 +94,10 @@ final class FaultExecution implements Run.Execution {
         held = run.purpose().hold(rest, baselines.hold(), Rest.usual(moments));
         watchdog = new TestThread(world.members().get(0).engine(), this::mustEnd);
         waits = new TestWaits(moments, callers.code(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
+    }
+
+    private void excuseFaultsOfTest() {
+        world.members().forEach(member -> member.active().unfired().silence());
     }
 
     private boolean mustEnd() {
@@ -126,6 +130,7 @@ final class FaultExecution implements Run.Execution {
 
     @Override
     public void testHasEnded() {
+        excuseFaultsOfTest(); // the test may have added members
         waits.close();
         time = hasLongFault() ? run.elapsed() : run.elapsed().minus(held.uncounted());
         later.close();

@@ -4,9 +4,9 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Removes the faults that tests leave in force on their cluster, and brings back the nodes that they have stopped or paused. Faults from before
@@ -20,7 +20,6 @@ public final class FaultCleanup {
     private final RunningCluster cluster;
     private final NodeRecovery recovery;
     private int runningTests;
-    private boolean haveTestsOverlapped;
     private Runnable forgetEarlierTests = () -> {};
     private List<Fault> older = List.of();
     private List<? extends ClusterNode> absentBefore = List.of();
@@ -32,25 +31,31 @@ public final class FaultCleanup {
 
     /** Counts one more test that uses the cluster. */
     public synchronized void testBegins() {
-        haveTestsOverlapped = runningTests > 0;
         if (runningTests++ == 0) {
             recovery.bringBack();
             forgetEarlierTests.run();
             older = cluster.faults().active();
             absentBefore = absent();
         }
+        unfired().testBegins();
     }
 
-    /** {@return the failure of a test that has left a fault at a moment unfired} The thread of the test must call this before {@link #testEnds}. */
-    public synchronized Optional<AssertionError> unfiredMoment() {
-        return ClusterParts.of(cluster)
-                .active()
-                .takeFailure((fault, thread) ->
-                        !older.contains(fault) && (!haveTestsOverlapped || thread.equals(Thread.currentThread())));
+    /** {@return a complaint for each fault of the test that has not fired} The thread of each test calls this once, before {@link #testEnds}. */
+    public List<String> takeUnfired() {
+        return unfired().testEnds();
+    }
+
+    /** As {@link #takeUnfired}, for the faults that the thread of a class has injected outside its tests. */
+    public List<String> takeUnfiredOfClass() {
+        return unfired().takeOfThisThread();
+    }
+
+    private UnfiredFaults unfired() {
+        return ClusterParts.of(cluster).active().unfired();
     }
 
     /**
-     * Counts one test less. After the last test, removes the faults that the tests have left, and names the faults that never fired.
+     * Counts one test less. After the last test, removes the faults that the tests have left.
      *
      * @param keepsNodes whether the next test expects the nodes and their data as this test leaves them
      */
@@ -59,7 +64,6 @@ public final class FaultCleanup {
             cluster.faults().active().stream()
                     .filter(fault -> !older.contains(fault))
                     .forEach(Fault::close);
-            ClusterParts.of(cluster).active().reportEnded();
             Engine engine = ClusterParts.of(cluster).engine();
             forgetEarlierTests = keepsNodes ? engine::forgetEarlierFindings : engine::forgetEarlierTests;
             if (!keepsNodes) {

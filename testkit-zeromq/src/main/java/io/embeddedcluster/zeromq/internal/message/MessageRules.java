@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.engine.live.Trigger;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.world.Closings;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,16 @@ public final class MessageRules {
         @Override
         public long timesFired() {
             return trigger.firedCount();
+        }
+
+        @Override
+        public boolean wasReached() {
+            return trigger.wasReached();
+        }
+
+        @Override
+        public Optional<String> whyNotReached() {
+            return trigger.whyNotReached();
         }
 
         @Override
