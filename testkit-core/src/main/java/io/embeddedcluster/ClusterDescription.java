@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -86,7 +87,7 @@ final class ClusterDescription {
                     .toList();
             appendFirst(text, groups, MAX_GROUPS, "groups");
             cluster.groupViews().allShared().stream().limit(MAX_GROUPS).forEach(group -> {
-                text.append("  ").append(group).append('\n');
+                text.append("  ").append(Shown.line(group.toString())).append('\n');
                 if (can(engine, KafkaCapability.SHARE_LOCKS)) {
                     appendFirst(
                             text,
@@ -136,7 +137,7 @@ final class ClusterDescription {
     private static void appendFirst(StringBuilder text, List<String> lines, int limit, String what) {
         lines.stream()
                 .limit(limit)
-                .forEach(line -> text.append("  ").append(line).append('\n'));
+                .forEach(line -> text.append("  ").append(Shown.line(line)).append('\n'));
         if (lines.size() > limit) {
             text.append("  … and ")
                     .append(lines.size() - limit)

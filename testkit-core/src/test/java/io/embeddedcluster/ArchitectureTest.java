@@ -35,7 +35,8 @@ class ArchitectureTest extends ModuleRules {
         "io.embeddedcluster.internal.effect",
         "io.embeddedcluster.internal.fault",
         "io.embeddedcluster.internal.fault.kafka",
-        "io.embeddedcluster.internal.journal"
+        "io.embeddedcluster.internal.journal",
+        "io.embeddedcluster.internal.text"
     };
 
     private static final List<String> LAYERS = List.of(

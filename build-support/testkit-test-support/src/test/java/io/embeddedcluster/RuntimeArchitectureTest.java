@@ -104,7 +104,8 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".fault",
             ".internal.journal",
             ".check",
-            ".history");
+            ".history",
+            ".internal.text");
 
     private static final String TREE = "..internal.explore..";
 

@@ -1,5 +1,7 @@
 package io.embeddedcluster.check;
 
+import io.embeddedcluster.internal.text.Shown;
+
 /**
  * One broken promise.
  *
@@ -23,6 +25,11 @@ package io.embeddedcluster.check;
  * @param story what the check saw, with the partition, offsets and nodes involved
  */
 public record Anomaly(String name, String story) {
+
+    /** The story loses its secrets, and each control character except line breaks. */
+    public Anomaly {
+        story = Shown.text(story);
+    }
 
     @Override
     public String toString() {

@@ -1,5 +1,7 @@
 package io.embeddedcluster.check;
 
+import io.embeddedcluster.internal.text.Shown;
+
 /** Reports a broken promise. The first line of the message is the anomaly. The events that led to it follow. */
 public final class CheckFailedError extends AssertionError {
 
@@ -13,7 +15,7 @@ public final class CheckFailedError extends AssertionError {
      * @param story the message
      */
     public CheckFailedError(CheckResult result, String story) {
-        super(story);
+        super(Shown.text(story));
         this.result = result;
     }
 

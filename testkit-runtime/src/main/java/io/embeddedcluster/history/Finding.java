@@ -1,5 +1,6 @@
 package io.embeddedcluster.history;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.util.List;
 
 /**
@@ -25,8 +26,9 @@ public record Finding(
         long endMicros,
         List<JournalEntry> causes) {
 
-    /** Copies the list. */
+    /** Copies the list. The story loses its secrets and its control characters. */
     public Finding {
+        story = Shown.line(story);
         causes = List.copyOf(causes);
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.history;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.util.Locale;
 
 /**
@@ -20,8 +21,9 @@ public record JournalEntry(
         this(sequence, clusterMillis, node, kind, detail, false);
     }
 
+    /** {@return the entry on one line, without secrets and control characters} */
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%8d ms  %-10s %-22s %s", clusterMillis, node, kind, detail);
+        return Shown.line(String.format(Locale.ROOT, "%8d ms  %-10s %-22s %s", clusterMillis, node, kind, detail));
     }
 }

@@ -52,7 +52,7 @@ public final class Rows {
         try {
             return read(engine.reader());
         } catch (SQLException failure) {
-            throw new EngineException("the rows of " + table + " cannot be read: " + Login.withoutUrl(failure));
+            throw new EngineException("the rows of " + table + " cannot be read: " + Login.withoutSecrets(failure));
         }
     }
 

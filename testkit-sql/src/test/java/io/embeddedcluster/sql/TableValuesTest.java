@@ -3,6 +3,7 @@ package io.embeddedcluster.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.internal.engine.Database;
@@ -40,6 +41,18 @@ class TableValuesTest {
                 world,
                 h2(world, settings),
                 "id int generated always as identity, code uuid default random_uuid(), bytes varbinary(9)");
+    }
+
+    @Test
+    void columnWithASecretIsComparedButNotShown(World world) {
+        h2(world, ";INIT=create table if not exists users as select 'anna' author, 'hunter2' api_token, 7 visits");
+        String row = values(world)
+                .orElseThrow()
+                .getOrDefault("table users", List.of())
+                .get(0);
+
+        assertThat(row).contains("hunter2");
+        assertThat(RecordText.quoted(row)).isEqualTo("\"anna, secret='[hidden]', 7\"");
     }
 
     @Test

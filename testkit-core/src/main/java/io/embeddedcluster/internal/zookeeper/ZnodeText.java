@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper;
 
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.zookeeper.tree.EphemeralOwner;
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodePath;
@@ -33,7 +34,7 @@ final class ZnodeText {
         }
         byte[] data = node.data();
         if (data != null && data.length > 0) {
-            text.append(' ').append(shown(data));
+            text.append(' ').append(Secrets.isName(path) ? Secrets.HIDDEN : shown(data));
         }
         text.append('\n');
     }
@@ -51,7 +52,7 @@ final class ZnodeText {
         if (text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
             return data.length + " bytes";
         }
-        String line = text.replaceAll("\\s+", " ");
+        String line = Secrets.hide(text).replaceAll("\\s+", " ");
         return line.length() <= MAX_TEXT_CHARS
                 ? line
                 : line.substring(0, MAX_TEXT_CHARS) + "… (" + data.length + " bytes)";

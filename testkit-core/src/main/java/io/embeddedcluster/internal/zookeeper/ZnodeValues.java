@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.zookeeper;
 
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.zookeeper.tree.EphemeralOwner;
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodePath;
@@ -24,7 +25,8 @@ final class ZnodeValues {
             boolean isOwn = path.equals(ZnodePath.ROOT) || (path + "/").startsWith(ZnodeTree.ZOOKEEPER + "/");
             if (!isOwn && znode.ephemeralOwner() == EphemeralOwner.NONE && !isLeftOut.test(path)) {
                 values.add(
-                        "znode " + withoutNumbers(tree, path), Stream.of(znode).map(ZnodeValues::text));
+                        "znode " + withoutNumbers(tree, path),
+                        Stream.of(znode).map(each -> Secrets.labelled(path, text(each))));
             }
         });
         return values;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.text.Shown;
 import org.jspecify.annotations.Nullable;
 
 /** A thread or the factory of an instance has thrown an exception, or the factory or {@code close()} has not returned. */
@@ -8,7 +9,7 @@ public final class InstanceFailure extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     InstanceFailure(String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(Shown.output(message), cause);
     }
 
     /** {@return the first line of the message, as one part of a sentence} */

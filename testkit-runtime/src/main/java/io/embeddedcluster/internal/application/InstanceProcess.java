@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
 import io.embeddedcluster.internal.engine.process.ProcessFamily;
 import io.embeddedcluster.internal.host.live.HostPort;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
 import java.io.BufferedReader;
@@ -88,7 +89,7 @@ public final class InstanceProcess implements AutoCloseable {
     /** A process stands still if nobody reads its output. */
     private void watch(String name, Optional<File> log) {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            output.lines().forEach(line -> System.out.println(name + ": " + line));
+            output.lines().forEach(line -> System.out.println(Shown.line(name) + ": " + Shown.output(line)));
         } catch (IOException | UncheckedIOException isClosed) {
             // The end of the process has closed the stream.
         }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Optional;
@@ -40,6 +41,6 @@ public final class Lines {
 
     /** {@return the answer to a command that has failed, with the first line of the reason} */
     public static String error(String reason) {
-        return ERROR + reason.strip().lines().findFirst().orElse("");
+        return ERROR + Shown.line(reason.strip().lines().findFirst().orElse(""));
     }
 }

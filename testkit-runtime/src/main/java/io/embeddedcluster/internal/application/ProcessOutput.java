@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,12 +15,13 @@ public final class ProcessOutput {
 
     private ProcessOutput() {}
 
-    /** {@return the last lines that have text, without colours and without the lines of npm itself} */
+    /** {@return the last lines that have text, without secrets, colours, and the lines of npm itself} */
     public static List<String> lastLines(Path file, int mostLines) {
         try (InputStream in = new FileInputStream(file.toFile())) {
             in.skipNBytes(Math.max(0, Files.size(file) - MOST_BYTES));
-            List<String> lines = new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8)
-                    .replaceAll("\\e\\[[\\d;]*m", "")
+            List<String> lines = Shown.output(new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8)
+                            .replace("\r\n", "\n")
+                            .replace('\r', '\n'))
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("npm "))
                     .toList();

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.application.Lines;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +29,7 @@ public record Answer(String line, boolean isLast) {
     }
 
     private static Answer ok(String text) {
-        return new Answer(text.isEmpty() ? "ok" : "ok " + OneLine.of(text), false);
+        return new Answer(text.isEmpty() ? "ok" : "ok " + Shown.answer(OneLine.of(text)), false);
     }
 
     static Answer error(String text) {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.application.LinePort;
 import io.embeddedcluster.internal.engine.Causes;
 import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -123,7 +124,9 @@ final class CommandTrial implements ProgramExplorer.Execution {
     @Override
     public String repetition(List<ArmedFault.Aim> aims, boolean needsCheck) {
         return "To repeat it, add this to the options of explore:\n\n"
-                + aims.stream().map(aim -> "--fault \"" + aim + "\"").collect(Collectors.joining(" "));
+                + aims.stream()
+                        .map(aim -> "--fault " + Shown.argument(aim.toString()))
+                        .collect(Collectors.joining(" "));
     }
 
     @Override

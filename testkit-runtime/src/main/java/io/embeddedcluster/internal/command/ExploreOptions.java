@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,7 +122,7 @@ final class ExploreOptions {
                     "--parallel: " + parallelism + " (expected: 1 to " + MOST_PARALLEL + ")");
         }
         return new ProgramExplorer(new ProgramExplorer.Options(
-                String.join(" ", test.command),
+                Shown.value(String.join(" ", test.command)),
                 test.ofWorld.seed,
                 seconds,
                 shard,

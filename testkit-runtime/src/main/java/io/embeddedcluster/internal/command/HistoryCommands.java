@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.nio.file.Path;
 
@@ -16,11 +18,26 @@ final class HistoryCommands {
     }
 
     void addTo(CommandTable commands) {
-        commands.ask("journal", 0, words -> Json.of(world.journal().last(JOURNAL_ENTRIES)));
+        commands.ask(
+                "journal",
+                0,
+                words -> Json.of(world.journal().last(JOURNAL_ENTRIES).stream()
+                        .map(HistoryCommands::withoutSecrets)
+                        .toList()));
         commands.ask("check", 0, words -> world.check().summary());
         commands.ask("check-strictly", 0, words -> checkStrictly());
         commands.ask("findings", 0, words -> Json.of(history().findings()));
         commands.askWithText("report <file>", 1, words -> report(Path.of(words.get(0))));
+    }
+
+    private static JournalEntry withoutSecrets(JournalEntry entry) {
+        return new JournalEntry(
+                entry.sequence(),
+                entry.clusterMillis(),
+                entry.node(),
+                entry.kind(),
+                Secrets.hide(entry.detail()),
+                entry.isByTest());
     }
 
     private String checkStrictly() {

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.config;
 
+import io.embeddedcluster.internal.text.Secrets;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,20 +11,11 @@ import java.util.stream.Stream;
 /** Shows the configs of a user in messages, without their secrets. Users copy configs from production, and messages end in the logs of builds. */
 public final class ShownConfigs {
 
-    /** The name of a refused config can be misspelled, so a part of a word is enough. */
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)pas[sw]|pwd|secret|jaas|sasl|key|store|token|credential|digest|auth|user_|licen[cs]e");
-
-    /** An option of a JAAS line, a PEM text, or a login in a URL. */
-    private static final Pattern SECRET_VALUE = Pattern.compile("(?i)password|secret|-----BEGIN|://[^/]*@");
-
-    private static final String HIDDEN = "[hidden]";
-
     private ShownConfigs() {}
 
     /** {@return the value of a config, or {@code [hidden]} if the value may be a secret} */
     public static String value(String name, String value) {
-        return SECRET_NAME.matcher(name).find() || SECRET_VALUE.matcher(value).find() ? HIDDEN : value;
+        return Secrets.isConfig(name, value) ? Secrets.HIDDEN : Shown.line(value);
     }
 
     /** {@return the names and values, sorted by name} */
@@ -36,9 +29,8 @@ public final class ShownConfigs {
     public static String message(String message, Map<String, String> configs) {
         String shown = message;
         for (Map.Entry<String, String> config : configs.entrySet()) {
-            if (!config.getValue().isBlank()
-                    && value(config.getKey(), config.getValue()).equals(HIDDEN)) {
-                shown = shown.replaceAll("(?<!\\w)" + Pattern.quote(config.getValue()) + "(?!\\w)", HIDDEN);
+            if (!config.getValue().isBlank() && Secrets.isConfig(config.getKey(), config.getValue())) {
+                shown = shown.replaceAll("(?<!\\w)" + Pattern.quote(config.getValue()) + "(?!\\w)", Secrets.HIDDEN);
             }
         }
         return shown;
@@ -52,7 +44,8 @@ public final class ShownConfigs {
                 .toList();
         return (shown.equals(words)
                         ? words
-                        : Stream.concat(shown.stream(), Stream.of(HIDDEN)).toList())
+                        : Stream.concat(shown.stream(), Stream.of(Secrets.HIDDEN))
+                                .toList())
                 .toString();
     }
 }

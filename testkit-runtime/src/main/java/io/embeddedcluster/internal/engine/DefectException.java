@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
+import io.embeddedcluster.internal.text.Shown;
+
 /** A node, or another thread of the testkit, has thrown an exception. The application is not to blame, and the test must fail. */
 public final class DefectException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
@@ -9,6 +11,6 @@ public final class DefectException extends IllegalStateException {
 
     /** Makes the exception. */
     public DefectException(String message, Throwable first) {
-        super(message, first);
+        super(Shown.text(message), first);
     }
 }

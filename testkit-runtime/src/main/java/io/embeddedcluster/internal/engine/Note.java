@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine;
 
+import io.embeddedcluster.internal.text.Shown;
+
 /** A line below the stack trace of a failure. It has no stack trace of its own. */
 public final class Note extends Exception {
 
@@ -7,6 +9,6 @@ public final class Note extends Exception {
 
     /** Makes the line. */
     public Note(String text) {
-        super(text, null, false, false);
+        super(Shown.text(text), null, false, false);
     }
 }

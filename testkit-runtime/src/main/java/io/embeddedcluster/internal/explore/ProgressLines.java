@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.text.Shown;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -35,7 +36,10 @@ final class ProgressLines implements AutoCloseable {
         line = () -> "Preparing " + this.test + ": runs without faults, for "
                 + Duration.ofNanos(System.nanoTime() - beginNanos).toSeconds() + " s so far";
         Future<?> unusedLines = printer.scheduleWithFixedDelay(
-                () -> console.accept(line.get()), interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+                () -> console.accept(Shown.line(line.get())),
+                interval.toMillis(),
+                interval.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     /** {@return the time between two lines} The usual CI servers set one of these variables. */

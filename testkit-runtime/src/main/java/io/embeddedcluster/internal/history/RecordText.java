@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.history;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -50,12 +51,12 @@ public final class RecordText {
         return new String(shown.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    /** {@return a text for a message: in quotes, and on one line} A field with the bytes of a small number shows this number. */
+    /** {@return a text for a message: in quotes, on one line, and without secrets} A field with the bytes of a small number shows this number. */
     public static String quoted(String text) {
         String withNumbers = BINARY_NUMBER
                 .matcher(text)
                 .replaceAll(bytes -> new BigInteger(bytes.group().getBytes(StandardCharsets.UTF_8)).toString());
-        return '"' + withNumbers.replaceAll("\\p{Cntrl}", "?") + '"';
+        return '"' + Shown.value(withNumbers) + '"';
     }
 
     private static byte[] digest(String text) {

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.journal;
 
+import io.embeddedcluster.internal.text.Shown;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,32 +43,38 @@ public final class Log {
 
     public void error(String line, @Nullable Object... arguments) {
         if (logger != null) {
-            logger.error(line, arguments);
+            logger.error(line, shown(arguments));
         }
     }
 
     public void warn(String line, @Nullable Object... arguments) {
         if (logger != null) {
-            logger.warn(line, arguments);
+            logger.warn(line, shown(arguments));
         }
     }
 
     public void info(String line, @Nullable Object... arguments) {
         if (logger != null) {
-            logger.info(line, arguments);
+            logger.info(line, shown(arguments));
         }
     }
 
     public void debug(String line, @Nullable Object... arguments) {
-        if (logger != null) {
-            logger.debug(line, arguments);
+        if (logger != null && logger.isDebugEnabled()) {
+            logger.debug(line, shown(arguments));
         }
     }
 
     public void trace(String line, @Nullable Object... arguments) {
-        if (logger != null) {
-            logger.trace(line, arguments);
+        if (logger != null && logger.isTraceEnabled()) {
+            logger.trace(line, shown(arguments));
         }
+    }
+
+    private static Object[] shown(@Nullable Object... arguments) {
+        return Arrays.stream(arguments)
+                .map(each -> each instanceof Throwable failure ? failure : Shown.text(String.valueOf(each)))
+                .toArray();
     }
 
     public boolean isDebugEnabled() {

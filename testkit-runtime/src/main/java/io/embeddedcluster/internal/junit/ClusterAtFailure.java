@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.Arrays;
@@ -30,7 +31,7 @@ public final class ClusterAtFailure extends Exception {
      *
      * @param system empty if no annotation has declared the cluster
      */
-    record Shown<C extends RunningCluster>(Optional<ClusterSystem<?, C>> system, C cluster) {
+    record Reported<C extends RunningCluster>(Optional<ClusterSystem<?, C>> system, C cluster) {
 
         String details() {
             return system.map(known -> known.details(cluster)).orElse("");
@@ -49,12 +50,12 @@ public final class ClusterAtFailure extends Exception {
     }
 
     private ClusterAtFailure(String text) {
-        super(text, null, false, false);
+        super(Shown.text(text), null, false, false);
     }
 
     /** Adds the state to the exception of a test that does not run on JUnit Jupiter. */
     public static <C extends RunningCluster> void attachTo(Throwable failure, ClusterSystem<?, C> system, C cluster) {
-        attachTo(failure, List.of(new Shown<C>(Optional.of(system), cluster)), Optional.empty(), 0);
+        attachTo(failure, List.of(new Reported<C>(Optional.of(system), cluster)), Optional.empty(), 0);
     }
 
     /**
@@ -64,14 +65,14 @@ public final class ClusterAtFailure extends Exception {
      * @return the exception to throw; a new one if it begins with findings of the history
      */
     static Throwable attachTo(
-            Throwable failure, List<Shown<?>> clusters, Optional<ExtensionContext> test, long sinceMicros) {
+            Throwable failure, List<Reported<?>> clusters, Optional<ExtensionContext> test, long sinceMicros) {
         if (failure instanceof TestAbortedException
                 || failure instanceof Note
                 || Arrays.stream(failure.getSuppressed()).anyMatch(ClusterAtFailure.class::isInstance)) {
             return failure;
         }
         try (JoinedWorld world = new JoinedWorld(
-                clusters.stream().<RunningCluster>map(Shown::cluster).toList(), links(test))) {
+                clusters.stream().<RunningCluster>map(Reported::cluster).toList(), links(test))) {
             boolean isFind = test.filter(FailureFile::isOfFind).isPresent();
             HistoryAtFailure history = new HistoryAtFailure(world, failure, sinceMicros);
             Throwable thrown =
@@ -133,7 +134,7 @@ public final class ClusterAtFailure extends Exception {
                 + test.getTestMethod().map(method -> "#" + method.getName()).orElse("");
     }
 
-    private static String unmarkedFields(Throwable failure, List<Shown<?>> clusters, ExtensionContext test) {
+    private static String unmarkedFields(Throwable failure, List<Reported<?>> clusters, ExtensionContext test) {
         return clusters.stream()
                 .flatMap(shown -> test
                         .getTestInstance()
@@ -145,7 +146,7 @@ public final class ClusterAtFailure extends Exception {
     }
 
     /** {@return the seeds and the other settings of this run, by the names of their parameters} */
-    private static Map<String, String> options(List<Shown<?>> clusters) {
+    private static Map<String, String> options(List<Reported<?>> clusters) {
         boolean haveOneSeed = clusters.size() > 1
                 && clusters.stream()
                                 .map(shown -> shown.cluster().seed())
@@ -153,7 +154,7 @@ public final class ClusterAtFailure extends Exception {
                                 .count()
                         == 1;
         Map<String, String> options = new LinkedHashMap<>();
-        for (Shown<?> shown : clusters) {
+        for (Reported<?> shown : clusters) {
             ConfigurationParameters parameters =
                     shown.system().map(ClusterSystem::parameters).orElseGet(() -> ConfigurationParameters.OF_WORLD);
             options.put(
@@ -165,7 +166,7 @@ public final class ClusterAtFailure extends Exception {
     }
 
     /** Leaves out parts that the message of the failure already contains, as after a failed wait or check. */
-    private static String story(JoinedWorld world, List<Shown<?>> clusters, String failure) {
+    private static String story(JoinedWorld world, List<Reported<?>> clusters, String failure) {
         StringBuilder story = new StringBuilder();
         for (ClusterParts member : world.members()) {
             String description = member.cluster().describe();
@@ -181,7 +182,7 @@ public final class ClusterAtFailure extends Exception {
     }
 
     private static void append(StringBuilder story, String failure, String title, String part) {
-        if (!part.isBlank() && !failure.contains(part)) {
+        if (!part.isBlank() && !failure.contains(Shown.text(part))) {
             story.append('\n').append(title).append(part.stripTrailing());
         }
     }

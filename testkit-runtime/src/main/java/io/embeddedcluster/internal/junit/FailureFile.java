@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.report.Report;
 import io.embeddedcluster.internal.report.Timeline;
 import io.embeddedcluster.internal.source.ReportFolder;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.FileOutputStream;
 import java.io.FileWriter;
 import java.io.IOException;
@@ -54,7 +55,7 @@ public final class FailureFile {
         try {
             Files.createDirectories(file.getParent());
             try (PrintWriter out = new PrintWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8))) {
-                out.println(timeline.describe());
+                out.println(Shown.text(timeline.describe()));
                 timeline.entries().forEach(out::println);
             }
         } catch (IOException e) {
@@ -96,7 +97,8 @@ public final class FailureFile {
     }
 
     /** Writes what the application has printed in the run of a find. Returns the text for the console, which is the output itself if the file cannot be written. */
-    public static String writeOutput(ExtensionContext test, String run, String output) {
+    public static String writeOutput(ExtensionContext test, String run, String printed) {
+        String output = Shown.output(printed);
         try {
             return output.isBlank()
                     ? ""

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -120,11 +121,12 @@ abstract class FailureReports
     }
 
     /** The first extension that sees the failure reports the clusters of all systems. */
-    private static Throwable withCluster(ExtensionContext context, Throwable failure) {
-        List<ClusterAtFailure.Shown<?>> declared = TestWorlds.declarations(context).stream()
-                .<ClusterAtFailure.Shown<?>>flatMap(declaration -> shown(declaration).stream())
+    private static Throwable withCluster(ExtensionContext context, Throwable thrown) {
+        Throwable failure = isRefusal(thrown) ? Shown.failure(thrown) : thrown;
+        List<ClusterAtFailure.Reported<?>> declared = TestWorlds.declarations(context).stream()
+                .<ClusterAtFailure.Reported<?>>flatMap(declaration -> shown(declaration).stream())
                 .toList();
-        List<ClusterAtFailure.Shown<?>> clusters =
+        List<ClusterAtFailure.Reported<?>> clusters =
                 Stream.concat(declared.stream(), undeclared(context, declared)).toList();
         if (clusters.isEmpty()) {
             return failure;
@@ -137,17 +139,25 @@ abstract class FailureReports
                 failure, clusters, Optional.of(context), sinceMicros == null ? 0 : sinceMicros);
     }
 
-    private static Stream<ClusterAtFailure.Shown<?>> undeclared(
-            ExtensionContext context, List<ClusterAtFailure.Shown<?>> declared) {
-        return TestWorlds.undeclared(context).stream()
-                .flatMap(world -> world.clusters().stream().skip(declared.size()))
-                .map(cluster -> new ClusterAtFailure.Shown<>(Optional.empty(), cluster));
+    /** {@return whether the testkit has refused a call} Its message repeats the arguments. */
+    private static boolean isRefusal(Throwable failure) {
+        return (failure instanceof IllegalArgumentException || failure.getClass() == IllegalStateException.class)
+                && Stream.of(failure.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().startsWith("io.embeddedcluster."));
     }
 
-    private static <C extends RunningCluster> Optional<ClusterAtFailure.Shown<C>> shown(
+    private static Stream<ClusterAtFailure.Reported<?>> undeclared(
+            ExtensionContext context, List<ClusterAtFailure.Reported<?>> declared) {
+        return TestWorlds.undeclared(context).stream()
+                .flatMap(world -> world.clusters().stream().skip(declared.size()))
+                .map(cluster -> new ClusterAtFailure.Reported<>(Optional.empty(), cluster));
+    }
+
+    private static <C extends RunningCluster> Optional<ClusterAtFailure.Reported<C>> shown(
             ClusterDeclaration<C> declaration) {
         return declaration
                 .runningCluster()
-                .map(cluster -> new ClusterAtFailure.Shown<>(Optional.of(declaration.system()), cluster));
+                .map(cluster -> new ClusterAtFailure.Reported<>(Optional.of(declaration.system()), cluster));
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,7 +103,7 @@ final class HistoryAtFailure {
         if (lead.isEmpty() || (failure instanceof CheckFailedError && !hasSeveralSystems)) {
             return failure;
         }
-        Throwable led = with(lead + (failure instanceof AssertionError ? message() : failure.toString()));
+        Throwable led = with(lead + Shown.output(failure instanceof AssertionError ? message() : failure.toString()));
         led.setStackTrace(failure.getStackTrace());
         Stream.of(failure.getSuppressed()).forEach(led::addSuppressed);
         return led;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.jvm;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -11,7 +12,7 @@ public final class BuildConsole {
 
     /** Prints one line. */
     public static void print(String line) {
-        stream().println(line);
+        stream().println(Shown.text(line));
     }
 
     /** {@return the console} It stays the same if a run replaces {@link System#out} later. */

@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.internal.source.TestStack;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +83,7 @@ public final class ArmedFault implements Moments.Listener {
 
         /** {@return an expression that injects the fault, if a variable {@code world} has the world} */
         public String code() {
-            return "world.faults().at(\"" + moment + "\").onCall(" + call + ").inject(\"" + fault + "\")";
+            return "world.faults().at(" + Shown.literal(moment) + ").onCall(" + call + ").inject(\"" + fault + "\")";
         }
 
         @Override

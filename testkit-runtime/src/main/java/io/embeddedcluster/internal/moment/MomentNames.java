@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.moment;
 
+import io.embeddedcluster.internal.text.Secrets;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.regex.Pattern;
 
 /** Writes keys and client ids so that they can stand in Java code and in a command line. */
@@ -22,7 +24,7 @@ public final class MomentNames {
 
     /** {@return a name without the parts that differ between two runs} Such a part can also be binary, as the length of a serialized key is. */
     static String general(String name) {
-        return quotable(GENERATED.matcher(name).replaceAll("#"));
+        return quotable(GENERATED.matcher(Secrets.hide(name)).replaceAll("#"));
     }
 
     /**
@@ -30,7 +32,8 @@ public final class MomentNames {
      *
      * @param isData whether only numbers inside of a word stay, because the keys of all orders are one moment
      */
-    static String exact(String name, boolean isData) {
+    static String exact(String whole, boolean isData) {
+        String name = Secrets.hide(whole);
         String kept = GENERATED.matcher(name).replaceAll(part -> {
             boolean isInWord = part.end() < name.length() && Character.isLetter(name.charAt(part.end()));
             return part.group().matches(SHORT_NUMBER) && (isInWord || !isData) ? part.group() : "#";
@@ -42,9 +45,10 @@ public final class MomentNames {
         return readable(name).replaceAll("[\"\\\\]", "?");
     }
 
-    /** {@return a name with a mark for its binary parts, and for an end that is cut off} */
-    public static String readable(String name) {
-        return BINARY.matcher(beginning(name)).replaceAll(BYTES) + (name.length() > MOST_CHARS ? CUT : "");
+    /** {@return a name with a mark for its secrets, for its binary parts, and for an end that is cut off} */
+    public static String readable(String whole) {
+        String name = Secrets.hide(whole);
+        return Shown.line(BINARY.matcher(beginning(name)).replaceAll(BYTES)) + (name.length() > MOST_CHARS ? CUT : "");
     }
 
     /** {@return the {@link #general} name as earlier releases have printed it} Tests of users have such names. */
@@ -56,9 +60,9 @@ public final class MomentNames {
         return name.substring(0, Math.min(name.length(), MOST_CHARS));
     }
 
-    /** {@return a text that is equal for the {@link #general} and the {@link #unmarked} form of a name} */
+    /** {@return a text that is equal for the {@link #general} and the {@link #unmarked} form of a name, also after the console has shown it} */
     public static String comparable(String text) {
-        return text.replace(CUT, "").replace(BYTES, "?").replaceAll("[?\\x{FFFD}]+", "?");
+        return Shown.line(text).replace(CUT, "").replace(BYTES, "?").replaceAll("[?\\x{FFFD}]+", "?");
     }
 
     /** {@return whether the name of a moment has a part that a user has written in either form} */

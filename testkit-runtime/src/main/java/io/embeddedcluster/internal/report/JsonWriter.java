@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.report;
 
+import io.embeddedcluster.internal.text.Secrets;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.reflect.RecordComponent;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes a {@link Run} as JSON. Gson cannot do this, because the class path of a test may lack it. */
+/** Writes a {@link Run} as JSON, without secrets. Gson cannot do this, because the class path of a test may lack it. */
 final class JsonWriter {
 
     /** Longer texts are cut. The limit leaves room for the message of a failed check. */
@@ -30,7 +31,7 @@ final class JsonWriter {
         } else if (value instanceof Number || value instanceof Boolean) {
             out.write(value.toString());
         } else {
-            text(cut(value.toString(), MAX_TEXT_CHARS));
+            text(cut(Secrets.hide(value.toString()), MAX_TEXT_CHARS));
         }
     }
 

@@ -97,7 +97,8 @@ final class QuorumExchange {
             case DELETE -> done("", request.partsChanged(request.path()));
             case SET_DATA -> done(version(body), request.partsChanged(request.path()));
             case EXISTS -> done(version(body), List.of());
-            case GET_DATA -> done(ZnodeRequest.data(body.readBuffer("data")) + " " + version(body), List.of());
+            case GET_DATA ->
+                done(ZnodeRequest.data(request.path(), body.readBuffer("data")) + " " + version(body), List.of());
             case GET_CHILDREN, GET_CHILDREN2 -> done("children=" + body.readInt("count"), List.of());
             case MULTI -> multi(MultiResult.readAll(body));
             default -> done("", List.of());

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.judge.recording;
 
 import io.embeddedcluster.internal.history.Excerpt;
 import io.embeddedcluster.internal.judge.operation.QuorumPosition;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.zookeeper.wire.AddWatchRequest;
 import io.embeddedcluster.internal.zookeeper.wire.CheckRequest;
 import io.embeddedcluster.internal.zookeeper.wire.CreateMode;
@@ -45,9 +46,12 @@ record ZnodeRequest(OpCode op, String path, String detail, List<ZnodeRequest> st
     /** The package of the requests knows nothing of histories, so they have no method for this. */
     private static ZnodeRequest of(OpCode op, @Nullable ZkRequest request) {
         if (request instanceof CreateRequest create) {
-            return single(op, create.path(), "mode=" + CreateMode.of(create.flags()) + " " + data(create.data()));
+            return single(
+                    op,
+                    create.path(),
+                    "mode=" + CreateMode.of(create.flags()) + " " + data(create.path(), create.data()));
         } else if (request instanceof SetDataRequest set) {
-            return single(op, set.path(), data(set.data()) + " " + condition(set.version()));
+            return single(op, set.path(), data(set.path(), set.data()) + " " + condition(set.version()));
         } else if (request instanceof DeleteRequest delete) {
             return single(op, delete.path(), condition(delete.version()));
         } else if (request instanceof CheckRequest check) {
@@ -85,8 +89,11 @@ record ZnodeRequest(OpCode op, String path, String detail, List<ZnodeRequest> st
         return version == ANY_VERSION ? "" : "ifVersion=" + version;
     }
 
-    static String data(byte @Nullable [] bytes) {
-        return "data=" + (bytes == null ? "null" : Excerpt.quoted(ByteBuffer.wrap(bytes)));
+    static String data(String path, byte @Nullable [] bytes) {
+        return "data="
+                + (bytes == null
+                        ? "null"
+                        : Secrets.isName(path) ? Secrets.HIDDEN : Excerpt.quoted(ByteBuffer.wrap(bytes)));
     }
 
     /** {@return the name of the operation, such as {@code get-data}; the variants of an operation have one name} */

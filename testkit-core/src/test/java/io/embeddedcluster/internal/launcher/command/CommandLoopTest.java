@@ -29,7 +29,7 @@ class CommandLoopTest {
             assertThat(answers(cluster, tooLong + "\n\u0000\u0001\n  \r\n|\nstatus\r\n\nquorum-leader"))
                     .containsExactly(
                             "error a line of more than 65536 characters (expected: a command)",
-                            "error unknown command: \u0000\u0001 (expected: one of " + names(cluster) + ")",
+                            "error unknown command: ?? (expected: one of " + names(cluster) + ")",
                             "error unknown command: | (expected: one of " + names(cluster) + ")",
                             "ok quorum-1=up faults=0",
                             "ok quorum-1");

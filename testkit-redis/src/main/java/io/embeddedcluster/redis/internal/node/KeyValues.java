@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.redis.internal.data.HashValue;
 import io.embeddedcluster.redis.internal.data.HyperLogLog;
 import io.embeddedcluster.redis.internal.data.Keyspace;
@@ -31,7 +32,9 @@ final class KeyValues {
                 .filter(key -> keys.expiry(key).isEmpty())
                 .forEach(key -> keys.find(key)
                         .filter(KeyValues::lasts)
-                        .ifPresent(value -> values.add("key " + RecordText.of(key.toBuffer()) + suffix, texts(value))));
+                        .ifPresent(value -> values.add(
+                                "key " + RecordText.of(key.toBuffer()) + suffix,
+                                texts(value).map(each -> Secrets.labelled(text(key), each)))));
         keys.setObeying(false);
     }
 
@@ -56,7 +59,7 @@ final class KeyValues {
         } else if (value instanceof SortedSetValue sorted) {
             return sorted.members().stream().map(scored -> text(scored.member()));
         } else if (value instanceof HashValue hash) {
-            return lastingFields(hash).map(field -> text(field) + "=" + text(hash.value(field)));
+            return lastingFields(hash).map(field -> Secrets.field(text(field), text(hash.value(field))));
         } else if (value instanceof StreamValue stream) {
             return stream.range(StreamId.MIN, StreamId.MAX).stream().map(entry -> pairs(entry.fields()));
         }
@@ -66,7 +69,7 @@ final class KeyValues {
     /** Sorts the fields, because clients take them from maps whose order differs between JVMs. */
     private static String pairs(List<Bytes> fields) {
         return IntStream.range(0, fields.size() / 2)
-                .mapToObj(index -> text(fields.get(2 * index)) + "=" + text(fields.get(2 * index + 1)))
+                .mapToObj(index -> Secrets.field(text(fields.get(2 * index)), text(fields.get(2 * index + 1))))
                 .sorted()
                 .collect(Collectors.joining(", "));
     }

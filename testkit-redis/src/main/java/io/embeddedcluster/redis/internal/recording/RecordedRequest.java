@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.recording;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.history.Excerpt;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -13,9 +14,6 @@ import java.util.Set;
 
 /** Keeps the parts of one request that a history shows, and gives its reply an outcome. */
 final class RecordedRequest {
-
-    /** The arguments or the reply of these commands can contain a password. So can those of an unknown command, and of {@code ACL}. */
-    private static final Set<String> SECRET = Set.of("auth", "hello", "config-get", "config-set", "migrate");
 
     /** These commands can fail after they have changed data. */
     private static final Set<String> FAILING_HALFWAY = Set.of("eval", "evalsha", "fcall", "migrate");
@@ -33,9 +31,18 @@ final class RecordedRequest {
             "NOSCRIPT",
             "TRYAGAIN");
 
+    /** A reply shows fewer values than this. */
+    private static final int MOST_NAMES = 64;
+
     private final String function;
     private final String key;
+
+    /** Whether the arguments can have a password. An unknown command can be a misspelled login. */
     private final boolean isSecret;
+
+    /** Whether the request names a secret, such as the field {@code password} of a hash. */
+    private final boolean asksForSecret;
+
     private final boolean canFailHalfway;
     private final String arguments;
     private final long beginMicros;
@@ -48,7 +55,8 @@ final class RecordedRequest {
                 .orElseGet(() -> Excerpt.of(request.get(0).toBuffer()).toLowerCase(Locale.ROOT));
         this.function = name.replace('|', '-');
         this.key = firstKey.map(bytes -> Excerpt.of(bytes.toBuffer())).orElse("");
-        this.isSecret = command.isEmpty() || SECRET.contains(function) || name.startsWith("acl|");
+        this.isSecret = command.isEmpty() || Secrets.isRedisCommand(name) || Secrets.isName(key);
+        this.asksForSecret = request.stream().skip(1).limit(MOST_NAMES).anyMatch(ValueText::namesSecret);
         this.canFailHalfway = command.isPresent() && FAILING_HALFWAY.contains(function);
         this.arguments =
                 isSecret ? "" : arguments(request.subList(name.contains("|") ? 2 : 1, request.size()), firstKey);
@@ -82,7 +90,8 @@ final class RecordedRequest {
                     ? ended(client, node, "results=" + results.elements().size(), Outcome.OK, endMicros)
                     : ended(client, node, "reply=null", Outcome.FAIL, endMicros);
         }
-        return ended(client, node, isSecret ? "" : "reply=" + ValueText.of(reply), Outcome.OK, endMicros);
+        return ended(
+                client, node, isSecret || asksForSecret ? "" : "reply=" + ValueText.of(reply), Outcome.OK, endMicros);
     }
 
     Operation ended(String client, String node, String result, Outcome outcome, long endMicros) {

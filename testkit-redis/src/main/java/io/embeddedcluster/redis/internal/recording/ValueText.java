@@ -1,6 +1,8 @@
 package io.embeddedcluster.redis.internal.recording;
 
 import io.embeddedcluster.internal.history.Excerpt;
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -15,7 +17,14 @@ final class ValueText {
 
     private final StringBuilder text = new StringBuilder();
 
+    /** A secret follows its name, as in the fields of a hash. */
+    private boolean isAfterNameOfSecret;
+
     private ValueText() {}
+
+    static boolean namesSecret(Bytes word) {
+        return word.toBuffer().remaining() <= ENOUGH_CHARS && Secrets.isName(RecordText.whole(word.toBuffer()));
+    }
 
     static String ofArguments(List<Bytes> arguments) {
         ValueText out = new ValueText();
@@ -61,7 +70,8 @@ final class ValueText {
     }
 
     private void add(Bytes bytes) {
-        text.append(Excerpt.quoted(bytes.toBuffer()));
+        text.append(isAfterNameOfSecret ? Secrets.HIDDEN : Excerpt.quoted(bytes.toBuffer()));
+        isAfterNameOfSecret = namesSecret(bytes);
     }
 
     private <T> void addAll(List<T> elements, Consumer<T> adding) {

@@ -129,6 +129,20 @@ class ExploreCommandTest {
         return java(main).stream().map(word -> "'" + word + "'").collect(Collectors.joining(" "));
     }
 
+    @Test
+    void secretOfTheCommandAndOfAKeyIsInNoOutput() throws Exception {
+        Result result = explore("INCR count?token=hunter2&$(date)", "repeats");
+
+        assertThat(result.output())
+                .contains("--fault 'lose-answer at INCR of key count?token=[hidden]&$(date), call 1'")
+                .doesNotContain("hunter2");
+        try (Stream<Path> files = Files.list(folder)) {
+            assertThat(files.filter(file -> file.toString().endsWith(".json")))
+                    .singleElement()
+                    .satisfies(file -> assertThat(file + Files.readString(file)).doesNotContain("hunter2"));
+        }
+    }
+
     /** An application that stores one order, and dies of a lost connection. */
     static final class Fragile {
         private Fragile() {}

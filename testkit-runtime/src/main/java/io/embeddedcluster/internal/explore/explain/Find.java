@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.ReportFolder;
 import io.embeddedcluster.internal.source.TestStack;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -60,12 +61,12 @@ public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warn
                 .cure()
                 .ifPresent(cure -> facts.add("  Cure   " + cure.text(CurePage.copyInto(ReportFolder.ofTests()))));
         AssertionError report = new FindError(
-                run.log().withClientNames(String.join("\n", facts))
+                run.log().withClientNames(facts.stream().map(Shown::line).collect(Collectors.joining("\n")))
                         + "\n  Again  " + repetition().strip().replaceAll("\n+", "\n         ")
                         + run.trial().page().map(page -> "\n  Page   " + page).orElse("")
                         + "\n  Found  in " + when + ".",
                 run.exception());
-        Causes.of(run.exception()).forEach(Find::cutBelowTest);
+        Causes.of(report).skip(1).forEach(Find::cutBelowTest);
         report.setStackTrace(stack());
         return report;
     }

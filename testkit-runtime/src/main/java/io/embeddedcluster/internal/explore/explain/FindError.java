@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.explore.run.FailureText;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.stream.Stream;
@@ -11,7 +12,7 @@ public final class FindError extends AssertionError {
     private static final long serialVersionUID = 1L;
 
     FindError(String find, Throwable cause) {
-        super(find, cause);
+        super(Shown.text(find), Shown.failure(cause));
     }
 
     /** {@return a failure with the parts that the console shows} */

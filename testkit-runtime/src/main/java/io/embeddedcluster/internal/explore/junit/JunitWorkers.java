@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.junit.FailureFile;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.jvm.AgentFit;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -286,8 +287,8 @@ final class JunitWorkers implements Workers {
                         stack.stream().limit(MOST_FRAMES).map(frame -> "\tat " + frame))
                 .toList();
         if (!lines.isEmpty()) {
-            System.out.println(
-                    "The last output of the worker in the run \"" + run.name() + "\":\n" + String.join("\n", lines));
+            System.out.println("The last output of the worker in the run \"" + Shown.line(run.name()) + "\":\n"
+                    + Shown.output(String.join("\n", lines)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.explore.record.ConsoleTap;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.junit.FailureFile;
 import io.embeddedcluster.internal.junit.TestAnnotations;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -32,7 +33,7 @@ final class QuietConsole extends OutputStream {
      * @param run returns whether it has failed
      */
     static void unlessFailed(ExtensionContext test, BooleanSupplier run) {
-        hold(test, run, UnaryOperator.identity());
+        hold(test, run, Shown::output);
     }
 
     /** As above, but the output of a find goes into a file. */
@@ -40,7 +41,9 @@ final class QuietConsole extends OutputStream {
         hold(
                 test,
                 execution,
-                output -> run.outcome().isReported() ? FailureFile.writeOutput(test, run.name(), output) : output);
+                output -> run.outcome().isReported()
+                        ? FailureFile.writeOutput(test, run.name(), output)
+                        : Shown.output(output));
     }
 
     private static void hold(ExtensionContext test, BooleanSupplier run, UnaryOperator<String> forConsole) {

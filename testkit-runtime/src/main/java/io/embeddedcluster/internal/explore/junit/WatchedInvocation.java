@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.junit;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ class WatchedInvocation implements TestTemplateInvocationContext, InvocationInte
     @Override
     public final String getDisplayName(int invocationIndex) {
         isAccepted = true;
-        return name;
+        return Shown.line(name);
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.FreshRuns;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.jvm.SkippedTime;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
@@ -311,8 +312,9 @@ final class WorkerMain {
         AssertionError copy = new AssertionError(report.getMessage());
         copy.setStackTrace(report.getStackTrace());
         Stream.concat(Causes.of(report).skip(1), Stream.of(report.getSuppressed()))
-                .map(other ->
-                        other instanceof Note || other instanceof ClusterAtFailure ? other : new Note(other.toString()))
+                .map(other -> other instanceof Note || other instanceof ClusterAtFailure
+                        ? other
+                        : new Note(Shown.output(other.toString())))
                 .forEach(copy::addSuppressed);
         return copy;
     }

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.run.Trial;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -125,7 +126,7 @@ final class ProgramRuns implements Runner, AutoCloseable {
     }
 
     private synchronized void print(String text) {
-        text.lines().filter(line -> !isInterrupted()).forEach(out::println);
+        Shown.text(text).lines().filter(line -> !isInterrupted()).forEach(out::println);
         out.flush();
     }
 }

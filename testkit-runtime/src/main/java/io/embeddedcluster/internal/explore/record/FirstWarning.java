@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.io.PrintStream;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -126,7 +127,8 @@ public final class FirstWarning implements AutoCloseable {
                                         && !ECHO_OF_KILL.matcher(text).find())));
     }
 
-    private static String cut(String text) {
+    private static String cut(String printed) {
+        String text = Shown.output(printed);
         return text.length() > MOST_CHARS ? text.substring(0, MOST_CHARS) + "…" : text;
     }
 

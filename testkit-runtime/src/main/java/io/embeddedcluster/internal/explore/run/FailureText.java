@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.engine.Causes;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Puts a failure into words. */
+/** Puts a failure into words, without its secrets. */
 public final class FailureText {
     private static final int MOST_CHARS = 300;
 
@@ -23,7 +24,8 @@ public final class FailureText {
         boolean speaksForItself = failure instanceof AssertionError
                 || failure instanceof ClusterStateException
                 || failure instanceof Dismissal;
-        return (speaksForItself ? String.valueOf(failure.getMessage()) : failure.toString()).strip();
+        return Shown.output(speaksForItself ? String.valueOf(failure.getMessage()) : failure.toString())
+                .strip();
     }
 
     /** {@return a failure in one line} A library for waits wraps the last failed assertion in a text that begins with the name of a lambda. */
@@ -47,7 +49,12 @@ public final class FailureText {
 
     /** {@return the type and the first lines of a failure, in one line} */
     public static String beginning(Throwable failure) {
-        return failure.toString().strip().lines().limit(3).map(String::strip).collect(Collectors.joining(" "));
+        return Shown.output(failure.toString())
+                .strip()
+                .lines()
+                .limit(3)
+                .map(String::strip)
+                .collect(Collectors.joining(" "));
     }
 
     /** {@return the same for the first cause of a failure, because a framework wraps the failure of a setup in long texts} */

@@ -5,6 +5,8 @@ import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.moment.MomentNames;
 import io.embeddedcluster.internal.moment.Wildcards;
+import io.embeddedcluster.internal.text.Secrets;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,8 +89,12 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
             return matches(withFault().replaceFirst(" then \\S+ at ", " at "), name(test, first));
         }
 
+        /** The line of an earlier release can have a secret that the name has lost. */
         private static boolean matches(String withStars, String name) {
-            return Wildcards.matches(MomentNames.comparable(name), MomentNames.comparable(withStars));
+            return Wildcards.matches(name, withStars)
+                    || Stream.of(withStars, Secrets.hide(withStars))
+                            .anyMatch(line ->
+                                    Wildcards.matches(MomentNames.comparable(name), MomentNames.comparable(line)));
         }
     }
 
@@ -147,9 +153,10 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
     /** {@return the sentences that say how to accept this find} */
     public String hint(String test, Case planned, FindKind kind) {
         return "To accept this find, add one of these lines to " + file
-                + ". The second line accepts this harm at this moment in each test:\n" + name(test, planned) + BECAUSE
+                + ". The second line accepts this harm at this moment in each test:\n" + Shown.line(name(test, planned))
+                + BECAUSE
                 + PLACEHOLDER
                 + "\n*: " + kind.word() + " at "
-                + planned.moment() + BECAUSE + PLACEHOLDER;
+                + Shown.line(planned.moment()) + BECAUSE + PLACEHOLDER;
     }
 }

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.setting.Failures;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.text.Shown;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,6 +54,13 @@ public record Summary(
     private static final int MOST_NOTES = 10;
     private static final int MOST_MOMENTS = 5;
 
+    /** The sentences lose their secrets and their control characters. */
+    public Summary {
+        obstacle = Shown.text(obstacle);
+        remarks = remarks.stream().map(Shown::text).toList();
+        untriedKinds = untriedKinds.stream().map(Shown::line).toList();
+    }
+
     /**
      * One case with its result.
      *
@@ -67,6 +75,14 @@ public record Summary(
             List<String> notes,
             String signature,
             int triedAgo) {
+
+        /** The console, the pages and the file for tools all get these texts from here. */
+        public Row {
+            failure = Shown.text(failure);
+            notes = notes.stream().map(Shown::line).toList();
+            signature = Shown.text(signature);
+        }
+
         Row again() {
             return new Row(name, aims, SetAside.sameAs(result), failure, notes, "", triedAgo);
         }
@@ -158,7 +174,7 @@ public record Summary(
         rows.forEach(row -> row.notes()
                 .forEach(note -> lines.putIfAbsent(
                         note.replaceAll("\".*?\"|\\d+( times)?|once|twice|s\\b", ""),
-                        "Note: after " + row.name() + ", " + note + ".")));
+                        "Note: after " + Shown.line(row.name()) + ", " + note + ".")));
         return List.copyOf(lines.values());
     }
 
@@ -171,7 +187,7 @@ public record Summary(
                 .sorted(Comparator.comparing(row -> row.result() == Judgment.REACHED_THE_TEST))
                 .forEach(row -> lines.putIfAbsent(
                         row.failure().replaceAll("\\d+", ""),
-                        "Not judged: after " + row.name() + ": " + row.failure()));
+                        "Not judged: after " + Shown.line(row.name()) + ": " + row.failure()));
         return Stream.concat(
                         lines.values().stream().limit(MOST_NOTES),
                         Stream.of("The file for tools has " + number(lines.size() - MOST_NOTES, "further failure")
@@ -181,7 +197,7 @@ public record Summary(
     }
 
     private String title() {
-        return "Exploration of " + test + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
+        return "Exploration of " + Shown.line(test) + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
     }
 
     /** {@return what the exploration has found, as one short sentence that begins in lower case} */
@@ -225,7 +241,7 @@ public record Summary(
                 .filter(moment -> !tried.contains(moment))
                 .toList();
         return Optional.of("No fault has come at: "
-                        + others.stream().limit(MOST_MOMENTS).collect(Collectors.joining("; "))
+                        + others.stream().limit(MOST_MOMENTS).map(Shown::line).collect(Collectors.joining("; "))
                         + (others.size() > MOST_MOMENTS
                                 ? "; and " + number(others.size() - MOST_MOMENTS, "further moment")
                                 : "")
@@ -330,7 +346,7 @@ public record Summary(
                     lines.add(moment);
                     byWords(ofMoment).forEach((words, some) -> lines.add("  " + words + ": " + faults(some)));
                 });
-        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+        return lines.stream().map(line -> Shown.line(line) + "\n").collect(Collectors.joining());
     }
 
     private static Map<String, List<Row>> byWords(List<Row> some) {

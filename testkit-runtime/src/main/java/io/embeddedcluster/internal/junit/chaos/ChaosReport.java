@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.junit.FailureFile;
 import io.embeddedcluster.internal.junit.StoredResource;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.retry.Retries;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -84,7 +85,7 @@ final class ChaosReport implements ClusterAtFailure.Shortening {
 
     /** Prints a text after the last run. */
     synchronized void printAtEnd(String text) {
-        lastWords.add(text);
+        lastWords.add(Shown.text(text));
     }
 
     private synchronized void end() throws IOException {
@@ -92,6 +93,8 @@ final class ChaosReport implements ClusterAtFailure.Shortening {
             output.get().close();
             if (failedRuns.isEmpty()) {
                 output.get().moveToConsole();
+            } else {
+                output.get().hideSecrets();
             }
         }
         if (failedRuns.size() > 1) {

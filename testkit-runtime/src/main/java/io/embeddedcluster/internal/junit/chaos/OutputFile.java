@@ -1,12 +1,17 @@
 package io.embeddedcluster.internal.junit.chaos;
 
+import io.embeddedcluster.internal.text.Shown;
+import java.io.BufferedReader;
 import java.io.FileOutputStream;
+import java.io.FileReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /** The file that gets the output of a chaos test instead of the console. Threading: any thread can print. */
 final class OutputFile implements AutoCloseable {
@@ -70,6 +75,16 @@ final class OutputFile implements AutoCloseable {
         } catch (IOException unwritable) {
             return false;
         }
+    }
+
+    /** Writes the closed file again, as {@link Shown#output} has its lines. */
+    void hideSecrets() throws IOException {
+        Path shown = path.resolveSibling(path.getFileName() + ".unfinished");
+        try (BufferedReader in = new BufferedReader(new FileReader(path.toFile(), Charset.defaultCharset()));
+                PrintWriter out = new PrintWriter(shown.toFile(), Charset.defaultCharset())) {
+            in.lines().map(Shown::output).forEach(out::println);
+        }
+        Files.move(shown, path, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Prints the closed file, and deletes it. */

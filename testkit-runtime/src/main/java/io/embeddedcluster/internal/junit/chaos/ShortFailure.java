@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.junit.chaos;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.engine.Causes;
 import io.embeddedcluster.internal.engine.Note;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -23,11 +24,11 @@ final class ShortFailure {
 
     private ShortFailure() {}
 
-    /** {@return the failure as the JDK prints it} */
+    /** {@return the failure as the JDK prints it, without its secrets} */
     static String whole(Throwable failure) {
         StringWriter text = new StringWriter();
         failure.printStackTrace(new PrintWriter(text));
-        return text.toString();
+        return Shown.output(text.toString());
     }
 
     /** {@return the first line of a failure} */
@@ -38,7 +39,7 @@ final class ShortFailure {
     /** {@return the same failure with fewer frames, or a new failure with the beginning and the end of its message} */
     static Throwable of(Throwable failure, Class<?> testClass) {
         Causes.of(failure).forEach(each -> each.setStackTrace(frames(each, testClass)));
-        return fits(failure) ? failure : copyOf(failure);
+        return fits(failure) ? Shown.failure(failure) : copyOf(failure);
     }
 
     private static boolean fits(Throwable failure) {
@@ -79,7 +80,7 @@ final class ShortFailure {
     }
 
     private static List<String> linesOf(String text) {
-        return text.lines().filter(line -> !line.isBlank()).toList();
+        return Shown.output(text).lines().filter(line -> !line.isBlank()).toList();
     }
 
     private static String cut(String line) {

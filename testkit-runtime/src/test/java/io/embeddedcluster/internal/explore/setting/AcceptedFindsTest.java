@@ -54,6 +54,25 @@ class AcceptedFindsTest {
     }
 
     @Test
+    void printedLineAndEarlierLineFitNamesWithSecretsAndCommands() throws IOException {
+        String test = "shop --password [hidden]";
+        Case planned = planned("kill-instance", "EFFECT a\n::error::b by mailer");
+        String printed = AcceptedFinds.NONE
+                .hint(test, planned, FindKind.LOST)
+                .lines()
+                .toList()
+                .get(1);
+
+        for (String line : List.of(
+                printed.replace("<your reason>", "it is rare"), "shop --password hunter2: lost because it is rare")) {
+            assertThat(read(line, StandardCharsets.UTF_8).has(test, planned, FindKind.LOST))
+                    .as(line)
+                    .isTrue();
+        }
+        assertThat(planned.aims().get(0).code()).contains("at(\"EFFECT a\\012\\072:error::b by mailer\")");
+    }
+
+    @Test
     void printedLineWorksOnlyWithAReason() throws IOException {
         Case planned = planned("lose-answer", "INCR of key #");
         String line = AcceptedFinds.NONE

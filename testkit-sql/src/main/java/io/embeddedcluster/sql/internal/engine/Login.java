@@ -1,13 +1,19 @@
 package io.embeddedcluster.sql.internal.engine;
 
+import io.embeddedcluster.internal.text.Secrets;
+import io.embeddedcluster.internal.text.Shown;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The way from the testkit to a database, with the user's driver and without a link. */
 public record Login(DatabaseUrl url, String user, String password) {
+    private static final Pattern URL = Pattern.compile("jdbc:\\S+");
+
     /** {@return a new connection} */
     public Connection open() throws SQLException {
         return DriverManager.getConnection(url.direct(), user, password);
@@ -36,9 +42,10 @@ public record Login(DatabaseUrl url, String user, String password) {
         }
     }
 
-    /** {@return the message of a failure} DriverManager repeats the URL, which can have a password. */
-    public static String withoutUrl(Exception failure) {
-        return String.valueOf(failure.getMessage()).replaceAll("(jdbc:\\w+):\\S*", "$1");
+    /** {@return the message of a failure} DriverManager repeats the URL, and a server can repeat the statement. */
+    public static String withoutSecrets(Exception failure) {
+        return Shown.output(URL.matcher(String.valueOf(failure.getMessage()))
+                .replaceAll(found -> Matcher.quoteReplacement(Secrets.bareUrl(found.group()))));
     }
 
     @Override

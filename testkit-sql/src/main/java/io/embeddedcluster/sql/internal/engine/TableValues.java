@@ -3,6 +3,7 @@ package io.embeddedcluster.sql.internal.engine;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.journal.Log;
+import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.sql.internal.memory.MemoryServer;
 import io.embeddedcluster.sql.internal.wire.Dialect;
 import java.nio.ByteBuffer;
@@ -78,7 +79,7 @@ final class TableValues {
             }
             return values.result();
         } catch (SQLException | RuntimeException failure) {
-            Log.of(TableValues.class).debug("the tables cannot be read: {}", Login.withoutUrl(failure));
+            Log.of(TableValues.class).debug("the tables cannot be read: {}", Login.withoutSecrets(failure));
             return Optional.empty();
         }
     }
@@ -139,7 +140,7 @@ final class TableValues {
             while (row.next()) {
                 List<String> cells = new ArrayList<>();
                 for (Column column : columns) {
-                    cells.add(column.text(row, cells.size() + 1));
+                    cells.add(Secrets.labelled(column.name(), column.text(row, cells.size() + 1)));
                 }
                 rows.add(String.join(", ", cells));
             }

@@ -31,7 +31,7 @@ record AdminSession(Connection connection) {
             if (connection.isClosed()) {
                 throw refusal;
             }
-            Log.of(AdminSession.class).debug("the server has refused: {}", Login.withoutUrl(refusal));
+            Log.of(AdminSession.class).debug("the server has refused: {}", Login.withoutSecrets(refusal));
             return false;
         }
     }

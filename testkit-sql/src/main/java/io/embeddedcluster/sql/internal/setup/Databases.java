@@ -49,7 +49,7 @@ public final class Databases {
             return new Database(
                     new Login(new DatabaseUrl(server.url()), user, password), server.isNew(), server::close);
         } catch (SQLException | IOException e) {
-            throw new IllegalArgumentException("H2 cannot open the database: " + Login.withoutUrl(e));
+            throw new IllegalArgumentException("H2 cannot open the database: " + Login.withoutSecrets(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.sql.internal.setup;
 
 import io.embeddedcluster.internal.config.WrongInputException;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.text.FileGuard;
 import io.embeddedcluster.sql.internal.text.PsqlScript;
@@ -73,12 +74,12 @@ public final class Scripts {
     }
 
     private static IllegalArgumentException failure(String name, PsqlScript.Statement statement, SQLException cause) {
-        String error = Login.withoutUrl(cause);
+        String error = Login.withoutSecrets(cause);
         if (FileGuard.hasCaused(error) || String.valueOf(cause.getSQLState()).startsWith(OF_CONNECTION)) {
             return new IllegalArgumentException(
                     name + ", line " + statement.firstLine() + ": "
                             + error.lines().findFirst().orElseThrow(),
-                    cause);
+                    Shown.failure(cause));
         }
         Matcher position = POSITION.matcher(error);
         int index = position.find()
@@ -90,6 +91,6 @@ public final class Scripts {
                         .sum()
                 : 0;
         return new WrongInputException(
-                name + ", line " + statement.lineAt(index) + ": " + position.replaceFirst(""), cause);
+                name + ", line " + statement.lineAt(index) + ": " + position.replaceFirst(""), Shown.failure(cause));
     }
 }

@@ -51,7 +51,7 @@ public final class Snapshots implements RunData.Store, AutoCloseable {
 
     private static EngineException failure(String step, SQLException cause) {
         return new EngineException(
-                "the database of the container cannot be " + step + ": " + Login.withoutUrl(cause)
+                "the database of the container cannot be " + step + ": " + Login.withoutSecrets(cause)
                         + " (expected: a container that ends with its class, or -D" + ConfigurationParameters.SQL_LINKS
                         + "=false)",
                 cause);

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.explain.FindText;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.text.Shown;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ record ClosingLines(List<Summary> summaries) {
             lines.add(
                     "The untried cases can still show a bug. To try them, build again without \"clean\" (with --rerun if Gradle skips the tests), or raise embeddedcluster.explore.seconds.");
         }
-        return lines;
+        return lines.stream().map(Shown::line).toList();
     }
 
     private String sums() {

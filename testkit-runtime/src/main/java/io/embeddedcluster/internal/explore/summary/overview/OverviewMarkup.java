@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.judge.Result.Category;
 import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -155,7 +156,8 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
         return "<a href=\"" + link.address().replace("&", "&amp;") + "\">" + escaped(link.text()) + "</a>";
     }
 
-    private static String escaped(String text) {
+    private static String escaped(String whole) {
+        String text = Shown.text(whole);
         return (text.length() > MOST_CHARS ? text.substring(0, MOST_CHARS) + "…" : text)
                 .replace("&", "&amp;")
                 .replace("<", "&lt;")

@@ -84,6 +84,23 @@ class OverviewTest {
     }
 
     @Test
+    void summaryHasNoSecretAndNoCommandOfAnEarlierRelease() throws IOException {
+        String name = "\\n\\n# title\\u001b[2J##[error]";
+
+        endJvm(
+                1,
+                exploration(
+                        "a",
+                        "test" + name,
+                        "1/1",
+                        row("SET" + name, "outage", "FOUND", "LOST  client_secret=hunter2")));
+
+        assertThat(Files.readString(job()).strip())
+                .contains("client_secret=[hidden]")
+                .doesNotContain("hunter2", "\n\n", "\u001b", "##[");
+    }
+
+    @Test
     void bugHasItsCause() throws IOException {
         String find =
                 "LOST  key cart lacks a coat. | CartTest.java:7 too few\\n  Fault  a reset.\\n  Line   Cart.<init>(Cart.java:3)";
