@@ -1,6 +1,6 @@
 # Two jobs explore a test in Node.js, each with half of the cases. A third job prints one summary, and fails if a job has found a bug or is missing.
 # Copy this file to .github/workflows/, and copy testkit-standalone.jar to the folder of your tests.
-# For tests in Java, explore with: mvn -B test -Dembeddedcluster.explore=true -Dembeddedcluster.explore.fail=unexplored -Dembeddedcluster.explore.shard=${{ matrix.shard }}/2
+# For tests in Java, explore with: mvn -B test -Dembeddedcluster.explore=true -Dembeddedcluster.explore.shard=${{ matrix.shard }}/2
 # and upload target/surefire-reports instead.
 name: explore
 on: push

@@ -6,9 +6,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -32,7 +34,7 @@ public final class Agent {
      * The JVM calls this method before {@code main}. The clock does not jump until {@link #skip} allows it. On a JDK that it does not know, the
      * agent does less and prints nothing: see {@link #againstAgent} and {@link #againstJumps}.
      *
-     * @param options {@code calls} leaves the clock as it is, and serves only {@link #watchCalls} and {@link #chooseAddresses}
+     * @param options {@code calls} leaves the clock as it is, and serves only {@link #watchCalls}, {@link #guardConnections} and {@link #chooseAddresses}
      */
     public static void premain(String options, Instrumentation jvm) throws UnmodifiableClassException {
         JdkFit jdk = JdkFit.ofThisJvm();
@@ -64,7 +66,7 @@ public final class Agent {
         againstAgent = "";
     }
 
-    /** The JVM of a test calls this method if it explores without workers. There the agent serves only {@link #watchCalls}. */
+    /** The JVM of a test calls this method before it repeats a test itself. There the agent serves only {@link #watchCalls} and {@link #guardConnections}. */
     public static void agentmain(String options, Instrumentation jvm) throws UnmodifiableClassException {
         isAttached = true;
         premain("calls", jvm);
@@ -123,7 +125,7 @@ public final class Agent {
      * Lets a function choose the address of each further connection on loopback.
      *
      * @param choice gets the address of each connect, on the connecting thread
-     * @throws IllegalStateException in the JVM of a test, in which the agent only observes
+     * @throws IllegalStateException in the JVM of a test, in which the agent changes no address
      */
     public static void chooseAddresses(UnaryOperator<InetSocketAddress> choice)
             throws ClassNotFoundException, UnmodifiableClassException {
@@ -132,6 +134,29 @@ public final class Agent {
         }
         Detours.use(choice);
         Objects.requireNonNull(instrumentation).retransformClasses(Class.forName(Detours.NET.replace('/', '.')));
+    }
+
+    /**
+     * Asks a guard before each connect. An attached agent has missed the earlier connects, so it also asks before each write.
+     *
+     * @param guard gets the address of the peer, and the socket's own port, which is 0 for a connect; returns why it refuses, and must not throw
+     * @return a function that removes the guard
+     * @throws IllegalStateException if the hook does not fit this JDK
+     */
+    public static synchronized Runnable guardConnections(BiFunction<InetSocketAddress, Integer, Optional<String>> guard)
+            throws ClassNotFoundException, UnmodifiableClassException {
+        if (Fence.use(isAttached)) {
+            Instrumentation jvm = Objects.requireNonNull(instrumentation);
+            Class<?> unusedIsLoadedNow = Class.forName(Detours.NET.replace('/', '.'));
+            jvm.retransformClasses(Stream.<Class<?>>of(jvm.getAllLoadedClasses())
+                    .filter(loaded -> Fence.concerns(loaded.getName().replace('.', '/')))
+                    .toArray(Class<?>[]::new));
+        }
+        if (!Fence.seesConnects()) {
+            throw new IllegalStateException(JdkFit.ofThisJvm().misfit("sun.nio.ch.Net.connect"));
+        }
+        Fence.GUARDS.add(guard);
+        return () -> Fence.GUARDS.remove(guard);
     }
 
     /** Allows or forbids jumps of the clock. */

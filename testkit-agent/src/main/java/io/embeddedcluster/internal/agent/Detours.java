@@ -14,10 +14,9 @@ public final class Detours {
 
     static final String NET = "sun/nio/ch/Net";
 
-    private static final String CONNECT =
-            "connect(Ljava/net/ProtocolFamily;Ljava/io/FileDescriptor;Ljava/net/InetAddress;I)I";
+    static final String CONNECT = "connect(Ljava/net/ProtocolFamily;Ljava/io/FileDescriptor;Ljava/net/InetAddress;I)I";
     private static final String ADDRESS = "java/net/InetSocketAddress";
-    private static final int SLOT_OF_HOST = 2;
+    static final int SLOT_OF_HOST = 2;
     private static final int SLOT_OF_PORT = 3;
 
     private static volatile @Nullable UnaryOperator<InetSocketAddress> choice;

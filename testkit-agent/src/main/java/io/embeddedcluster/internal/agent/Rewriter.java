@@ -109,11 +109,13 @@ final class Rewriter implements ClassFileTransformer {
 
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
     private boolean isConcerned(ClassReader type) {
+        if (WatchedCalls.concerns(type.getClassName()) || Fence.concerns(type.getClassName())) {
+            return true;
+        }
         if (!changesClock) {
-            return WatchedCalls.concerns(type.getClassName()) || Detours.concerns(type.getClassName());
+            return Detours.concerns(type.getClassName());
         }
         if (JdkPatches.concerns(type.getClassName())
-                || WatchedCalls.concerns(type.getClassName())
                 || isDriver(type)
                 || type.getClassName().equals(Redirections.STEP_VERIFIER)) {
             return true;
@@ -155,6 +157,7 @@ final class Rewriter implements ClassFileTransformer {
                             code = forClock(code, loader, original, access, name + descriptor);
                         }
                         code = Detours.hook(code, original.getClassName(), name + descriptor);
+                        code = Fence.hook(code, original.getClassName(), name + descriptor);
                         return WatchedCalls.hook(
                                 code, access, original.getClassName().replace('/', '.') + "." + name, descriptor);
                     }

@@ -40,12 +40,12 @@ class ExploreSwitchTest {
         EngineExecutionResults results = run(ShopTestCase.class, ON, BRIEFLY);
 
         results.testEvents()
-                .assertStatistics(tests -> tests.succeeded(3).failed(1).aborted(0));
+                .assertStatistics(tests -> tests.succeeded(3).failed(2).aborted(0));
         assertThat(results.testEvents()
                         .failed()
                         .map(event -> event.getTestDescriptor().getDisplayName()))
-                .containsExactly("aCounts[exploration]");
-        assertThat(failures(results)).singleElement().satisfies(failure -> {
+                .containsExactly("aCounts[exploration]", "bNeedsTheFirstTest[exploration]");
+        assertThat(failures(results)).first().satisfies(failure -> {
             assertThat(failure).hasMessageContaining("\n  Fault  Just after INCR of key count (call 1), ");
             assertThat(failure.getSuppressed())
                     .anyMatch(note -> note.getMessage().contains("ShopTestCase#aCounts has found this failure"));

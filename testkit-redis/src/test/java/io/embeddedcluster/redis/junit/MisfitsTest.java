@@ -14,9 +14,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MisfitsTest {
 
     private static final String ONE_WORKER = "embeddedcluster.explore.workers=1";
+    private static final String EACH_SERVER = "-Dembeddedcluster.explore.outside=*";
     private static final String VERDICT = " s: 1 passed, 1 with a bug, 0 not judged, 0 not tried";
     private static final String WITHOUT_AGENT =
             "The testkit sees only the calls in which the test's own thread waits, because ";
@@ -44,16 +44,6 @@ class MisfitsTest {
         @ExploreTest(except = {"GET", "close", "late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) {
             counts(redis);
-        }
-    }
-
-    /** Stands for a build. */
-    static final class Build {
-        private Build() {}
-
-        public static void main(String[] arguments) {
-            run(CounterTestCase.class, ONE_WORKER, ONLY_WARN);
-            System.exit(0);
         }
     }
 
@@ -104,7 +94,7 @@ class MisfitsTest {
             writeChanged(name, agent, "(?s)(\\x10\\x06\\x60\\xb6.{2,5}\\x10).", "$1" + (char) 60);
         }
 
-        assertThat(outputOfBuild("-Xbootclasspath/a:" + folder))
+        assertThat(outputOfBuild("-Xbootclasspath/a:" + folder, EACH_SERVER))
                 .contains(VERDICT)
                 .containsOnlyOnce("The cases run one at a time, in real time, because the testkit's agent cannot read"
                         + " the classes of " + JAVA)
@@ -112,14 +102,16 @@ class MisfitsTest {
     }
 
     @Test
-    void jvmThatRefusesTheAgentGetsOneLineAndStillItsVerdict() throws IOException, InterruptedException {
+    void jvmThatRefusesTheAgentRepeatsOnlyIfEachServerIsAllowed() throws IOException, InterruptedException {
         assertThat(outputOfBuild("-XX:+DisableAttachMechanism", "-D" + Explorations.WITHOUT_WORKERS))
+                .contains("FAILED test(RedisCluster): only the testkit's agent can keep the repeats away", EACH_SERVER);
+        assertThat(outputOfBuild("-XX:+DisableAttachMechanism", "-D" + Explorations.WITHOUT_WORKERS, EACH_SERVER))
                 .contains(VERDICT)
                 .containsOnlyOnce(WITHOUT_AGENT + "the JVM has the option -XX:+DisableAttachMechanism.");
     }
 
     @Test
-    void parallelTestsGetNoAgentAndOtherTestsNoRemark() {
+    void parallelTestsHideTheirCallsAndOtherTestsGetNoRemark() {
         assertThat(summary(run(
                         CounterTestCase.class,
                         Explorations.WITHOUT_WORKERS,
@@ -139,26 +131,12 @@ class MisfitsTest {
                 folder.resolve(name), bytes.replaceFirst(expression, replacement), StandardCharsets.ISO_8859_1);
     }
 
-    /** The workers inherit the options. */
     private String outputOfBuild(String... options) throws IOException, InterruptedException {
-        Path output = folder.resolve("output.txt");
-        List<String> words = new ArrayList<>(List.of(options));
-        words.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(List.of(
-                "-XX:TieredStopAtLevel=1",
-                "-Dio.embeddedcluster.internal.explore.plan=true",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Build.class.getName()));
-        Process build = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            build.waitFor();
-            return Files.readString(output, StandardCharsets.ISO_8859_1);
-        } finally {
-            build.destroyForcibly();
-        }
+        return ChildBuild.of(
+                        folder,
+                        CounterTestCase.class,
+                        Stream.concat(Stream.of("-D" + ONE_WORKER, "-D" + ONLY_WARN), Stream.of(options))
+                                .toArray(String[]::new))
+                .output();
     }
 }

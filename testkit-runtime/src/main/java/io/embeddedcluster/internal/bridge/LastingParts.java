@@ -1,10 +1,12 @@
 package io.embeddedcluster.internal.bridge;
 
 import io.embeddedcluster.world.RunningCluster;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 public final class LastingParts {
     private final Map<RunningCluster, Supplier<Runnable>> renewals = new ConcurrentHashMap<>();
     private final Set<Supplier<Runnable>> fixedPorts = ConcurrentHashMap.newKeySet();
+    private final Map<RunningCluster, AddedDurability> durabilities = Collections.synchronizedMap(new WeakHashMap<>());
     private volatile Supplier<Map<String, String>> propertiesOfWorkers = Map::of;
 
     LastingParts() {}
@@ -30,6 +33,16 @@ public final class LastingParts {
     /** {@return the function from {@link #allowRenewal}} */
     public Optional<Supplier<Runnable>> renewalOf(RunningCluster cluster) {
         return Optional.ofNullable(renewals.get(cluster));
+    }
+
+    /** Notes that a cluster is more durable than the test has asked for. */
+    public void noteDurability(RunningCluster cluster, AddedDurability added) {
+        durabilities.put(cluster, added);
+    }
+
+    /** {@return the value from {@link #noteDurability}} */
+    public Optional<AddedDurability> durabilityOf(RunningCluster cluster) {
+        return Optional.ofNullable(durabilities.get(cluster));
     }
 
     /**

@@ -70,6 +70,13 @@ final class ExploreOptions {
     private @Nullable String fail;
 
     @Option(
+            names = "--outside",
+            paramLabel = "<host:port,...>",
+            scope = ScopeType.INHERIT,
+            description = "The servers outside the test that each run may reach.")
+    private @Nullable String outside;
+
+    @Option(
             names = "--accepted",
             paramLabel = "<file>",
             scope = ScopeType.INHERIT,
@@ -127,6 +134,7 @@ final class ExploreOptions {
                 seconds,
                 shard,
                 fail,
+                outside,
                 except,
                 also,
                 Objects.requireNonNullElse(parallelism, 1),

@@ -44,6 +44,7 @@ public final class SettingNames {
             "embeddedcluster.explore.context",
             "embeddedcluster.explore.except",
             "embeddedcluster.explore.fail",
+            "embeddedcluster.explore.outside",
             "embeddedcluster.explore.seconds",
             "embeddedcluster.explore.shard",
             "embeddedcluster.explore.time",

@@ -61,7 +61,7 @@ public record Exploration(
 
     private Optional<Explored> run(String title) {
         long beginNanos = System.nanoTime();
-        Runs runs = new Runs(own, spec.seed());
+        Runs runs = new Runs(own, spec.seed(), spec.outside());
         try (ProgressLines lines = new ProgressLines(spec.test(), ProgressLines.interval(System.getenv()), progress)) {
             return new Calibration(new Way.Jvms(runs, own, workers, spec.endsAtFirstFind()), spec.parallelism(), title)
                     .run()
@@ -77,7 +77,12 @@ public record Exploration(
         Way way = calibrated.way();
         Optional<String> warning = calibrated.stores().warning();
         Plan whole = Plan.of(calibrated.baselines(), spec.except(), way.timing());
-        Selection selection = new Selection(spec, whole, way.timing(), warning.isPresent());
+        Selection selection = new Selection(
+                spec,
+                whole,
+                way.timing(),
+                warning.isPresent(),
+                calibrated.baselines().moments());
 
         Duration limit = suite.budget().share(spec.limit(), suite.waitingCount());
         progress.accept("Exploring " + spec.test() + ": " + way.words() + ", for up to " + limit.toSeconds() + " s");

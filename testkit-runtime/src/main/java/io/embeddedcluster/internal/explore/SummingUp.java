@@ -47,7 +47,8 @@ record SummingUp(
                         false),
                 search.album(),
                 search.incidents().failuresOfWorkers(),
-                Optional.of(search.baselines().second().time()).filter(any -> !calibrated.hasRunInOwnJvm()));
+                Optional.of(search.baselines().second().time()).filter(any -> !calibrated.hasRunInOwnJvm()),
+                search.runs().reasonToStop());
     }
 
     private List<Summary.Row> rows(Map<Case, JudgedCase> results) {
@@ -69,7 +70,7 @@ record SummingUp(
         Baselines baselines = search.baselines();
         return Stream.of(
                         calibrated.stores().warning().stream(),
-                        search.runs().reasonToStop().stream(),
+                        search.runs().reasonToStop().map("The exploration has stopped, because "::concat).stream(),
                         calibrated.remarks().stream(),
                         search.way().remarkOn(baselines.hold()).stream(),
                         Stream.of(

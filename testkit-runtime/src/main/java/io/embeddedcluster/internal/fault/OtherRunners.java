@@ -16,7 +16,7 @@ final class OtherRunners {
 
     private OtherRunners() {}
 
-    /** @throws IllegalStateException if the settings let an unexplored test fail the build */
+    /** @throws IllegalStateException unless the settings let no exploration fail the build */
     static void check(Function<String, Optional<String>> settings, Stream<String> callers) {
         if (!settings.apply("embeddedcluster.explore").equals(Optional.of("true"))) {
             return;
@@ -30,9 +30,7 @@ final class OtherRunners {
                     if (NAMED.add(line)) {
                         BuildConsole.print(line);
                     }
-                    if (settings.apply("embeddedcluster.explore.fail")
-                            .orElse("")
-                            .contains("unexplored")) {
+                    if (!settings.apply("embeddedcluster.explore.fail").equals(Optional.of("none"))) {
                         throw new IllegalStateException(line);
                     }
                 });

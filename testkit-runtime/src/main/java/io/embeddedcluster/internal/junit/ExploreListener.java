@@ -4,6 +4,10 @@ import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.junit.platform.AutoDetection;
 import io.embeddedcluster.internal.junit.platform.BuildTool;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
@@ -29,12 +33,35 @@ public final class ExploreListener implements TestExecutionListener {
             AutoDetection.enable(AutoDetection.parametersOf(plan));
         }
         JunitExplorer.planBegins(isOn);
+        if (isOn) {
+            JunitExplorer.noteClasses(classesOf(plan).toList());
+        }
+        if (isOn || hasFaultTemplate(plan)) {
+            JunitExplorer.noteOpenPorts();
+        }
         if (BuildTool.MAVEN.isCaller()) {
             JunitExplorer.mavenBegins(plan.getRoots().stream()
                     .flatMap(engine -> plan.getChildren(engine).stream())
                     .map(TestIdentifier::getUniqueId)
                     .toList());
         }
+    }
+
+    private static Stream<Class<?>> classesOf(TestPlan plan) {
+        return plan.getRoots().stream()
+                .flatMap(engine -> plan.getDescendants(engine).stream())
+                .flatMap(each -> each.getSource().stream())
+                .flatMap(
+                        source -> source instanceof ClassSource type ? Stream.of(type.getJavaClass()) : Stream.empty());
+    }
+
+    /** A plan without a template may lack the classes of Jupiter. */
+    private static boolean hasFaultTemplate(TestPlan plan) {
+        return plan.countTestIdentifiers(each -> each.getUniqueId().contains("[test-template:")) > 0
+                && classesOf(plan)
+                        .anyMatch(type -> !ReflectionSupport.findMethods(
+                                        type, FaultTemplate::runs, HierarchyTraversalMode.TOP_DOWN)
+                                .isEmpty());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ public final class LoadedAgent {
         }
     }
 
-    /** {@return the agent, if this JVM is a worker} In the JVM of a test, the agent only observes. */
+    /** {@return the agent, if this JVM is a worker} In the JVM of a test, the agent only observes and guards. */
     public static Optional<LoadedAgent> ofWorker() {
         return find().filter(agent -> agent.call("isAttached").equals(Optional.of(false)));
     }
@@ -91,6 +92,16 @@ public final class LoadedAgent {
      */
     public void chooseAddresses(UnaryOperator<InetSocketAddress> choice) {
         call("chooseAddresses", choice);
+    }
+
+    /**
+     * Asks a guard before each connect. In the JVM of a test, connections can be older than the agent, so it also asks before each write.
+     *
+     * @param guard gets the address of the peer, and the socket's own port, which is 0 for a connect; returns why it refuses, and must not throw
+     * @return a function that removes the guard
+     */
+    public Runnable guardConnections(BiFunction<InetSocketAddress, Integer, Optional<String>> guard) {
+        return (Runnable) call("guardConnections", guard).orElseThrow();
     }
 
     Optional<Object> call(String name, Object... arguments) {

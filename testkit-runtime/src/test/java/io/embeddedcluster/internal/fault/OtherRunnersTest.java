@@ -15,12 +15,12 @@ class OtherRunnersTest {
 
     @ParameterizedTest
     @CsvSource({"org.junit.runners.ParentRunner, JUnit 4", "org.testng.TestRunner, TestNG"})
-    void otherRunnerFailsOnlyOnRequest(String caller, String runner) {
+    void otherRunnerFailsUnlessNothingMayFail(String caller, String runner) {
         assertThatIllegalStateException()
-                .isThrownBy(() -> check("true", "unexplored", caller))
+                .isThrownBy(() -> check("true", "violation,deadline", caller))
                 .withMessageStartingWith("Not explored: the tests of " + runner);
         assertThatNoException().isThrownBy(() -> {
-            check("true", "violation", caller);
+            check("true", "none", caller);
             check("false", "unexplored", caller);
             check("true", "unexplored", "org.junit.jupiter.engine.JupiterTestEngine", caller);
         });

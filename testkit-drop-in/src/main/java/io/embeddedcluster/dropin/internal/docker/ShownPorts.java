@@ -45,6 +45,7 @@ final class ShownPorts {
     }
 
     private Optional<String> open(int port, String server) {
+        closings.add(OwnPorts.addAnyContainer(Relay.resolveUpstream(server)));
         Optional<String> link =
                 spec.flatMap(known -> linkDatabase(known, port, server).or(() -> linkBroker(known, port, server)));
         if (spec.filter(known -> Images.isReaper(known.image()) || (link.isPresent() && known.hasOnlyOwnData()))

@@ -314,17 +314,27 @@ class ExploreCommandTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void storesOfACommandAreNamedBeforeTheFirstCase() throws Exception {
+    void commandRunsAgainOnlyIfTheUserNamesItsServer() throws Exception {
         Process server = new ProcessBuilder(java(DevelopersServer.class)).start();
         try (BufferedReader output = server.inputReader()) {
             String port = output.readLine();
             Path file = folder.toRealPath().resolve("shop.db");
 
-            Result result = program(
-                    List.of("explore", "--single", "--seconds", "1", "--fail", "none", "--results", folder.toString()),
-                    java(WithStores.class, port, file.toString()));
+            List<String> options =
+                    List.of("explore", "--single", "--seconds", "1", "--fail", "none", "--results", folder.toString());
+            List<String> command = java(WithStores.class, port, file.toString());
 
-            assertThat(result.output())
+            Result refused = program(options, command);
+            Result named = program(
+                    Stream.concat(options.stream(), Stream.of("--outside", "localhost:" + port))
+                            .toList(),
+                    command);
+
+            assertThat(refused.status()).isOne();
+            assertThat(refused.output())
+                    .contains("add --outside 127.0.0.1:" + port)
+                    .doesNotContain("run 2, ");
+            assertThat(named.output())
                     .containsSubsequence(
                             "one at a time",
                             "does not restore: the server 127.0.0.1:" + port + ", the file " + file + ".",

@@ -9,6 +9,8 @@ import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
+import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.stub.StubUse;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.Explored;
@@ -45,6 +47,7 @@ final class EndedTest {
     private final FreshRuns fresh;
     private final Optional<String> obstacle;
     private final boolean isDemanded;
+    private final boolean hasPassed;
     private final boolean hasFailed;
     private final boolean hasRunBesideOthers;
     private final long nanos;
@@ -56,8 +59,8 @@ final class EndedTest {
         this.exploration = exploration;
         this.nanos = System.nanoTime() - noteBegin(ended);
         this.fresh = new FreshRuns(declarations, ended);
-
-        this.isDemanded = isDemanded && ended.getExecutionException().isEmpty();
+        this.hasPassed = ended.getExecutionException().isEmpty();
+        this.isDemanded = isDemanded && hasPassed;
         this.hasRunBesideOthers = ExploreSwitch.isParallel(ended) && declarations.isEmpty();
         this.hasFailed = ended.getExecutionException()
                 .filter(thrown -> !(thrown instanceof TestAbortedException))
@@ -138,6 +141,9 @@ final class EndedTest {
         for (int index = 0; index < tests.size(); index++) {
             EndedTest test = tests.get(index);
             List<Throwable> failures = test.failuresAsFirstOf(tests.size() - index, reporter);
+            if (test.hasFailed || !failures.isEmpty()) {
+                ExploringJvm.get().switchUse.noteResult();
+            }
             if (!report(failures, test.exploration, reporter)) {
                 unreported.addAll(failures);
             }
@@ -171,7 +177,10 @@ final class EndedTest {
     private Optional<Explored> resultAsFirstOf(int testCount, List<Throwable> finds) {
         Suite suite = exploration.suite().firstOf(testCount);
         if (obstacle.isPresent()) {
-            return Optional.of(Explored.notAtAll(exploration.spec(), obstacle.get()));
+            return Optional.of(
+                    hasPassed
+                            ? Explored.toMend(exploration.spec(), obstacle.get())
+                            : Explored.notAtAll(exploration.spec(), obstacle.get()));
         }
         if (suite.budget().isSpent() && !isDemanded) {
             return Optional.of(
@@ -183,9 +192,14 @@ final class EndedTest {
         return Optional.of(explore(isDemanded ? suite.withoutOthers() : suite, finds));
     }
 
-    /** The requests during the ordinary run can have come from other tests. */
+    /** The requests during the ordinary run can have come from other tests. If this repeat lacks a server, the exploration says so. */
     private boolean mayUseClusterAlone() {
+        NamedServers named = exploration.spec().outside();
+        if (!OwnJvmGuard.isPossible(named)) {
+            return !used.members().isEmpty();
+        }
         ExtensionContext test = exploration.test();
+        OwnJvmGuard guard = new OwnJvmGuard(named, true);
         try (UsedClusters.Watch watch = new UsedClusters.Watch()) {
             Optional<Throwable> failure = Bridge.data().undoAfter(() -> {
                 Optional<Throwable> ofTest = SecondJunit.execute(
@@ -196,6 +210,8 @@ final class EndedTest {
             if (failure.isEmpty() || !watch.members().isEmpty()) {
                 used = new UsedClusters(watch.members(), used.application(), used.hasIdleMethod());
             }
+        } finally {
+            SeenStores unusedComeAgain = guard.end();
         }
         return !used.members().isEmpty();
     }
@@ -204,10 +220,13 @@ final class EndedTest {
         Explored marked = isDemanded ? explored : explored.bySwitch();
         Summary summary = marked.summary();
         exploration.publish(marked, reporter);
+        if (!summary.isWithoutResult()) {
+            ExploringJvm.get().switchUse.noteResult();
+        }
         if (hasFailed) {
             return; // its own failure fails the build, unless a retry mends it and explores it
         }
-        summary.complaint(exploration.spec().failures())
+        marked.complaint(exploration.spec().failures())
                 .or(() -> Optional.of(summary.text().strip())
                         .filter(any -> isDemanded && !summary.obstacle().isEmpty()))
                 .map(AssertionError::new)
@@ -235,15 +254,14 @@ final class EndedTest {
         try {
             fresh.replaceClustersOfOwner(0);
             explored = exploration.run(
-                    new OwnJvmRunner(
-                            exploration.test(),
-                            isAlone(),
-                            (run, seed, agent) ->
-                                    execute(new Execute(test, run, seed, false, false, StubUse.NONE), agent, runs)),
+                    new OwnJvmRunner(exploration, isAlone(), (run, seed, agent, guard) -> {
+                        guard.includeThisThread();
+                        return execute(new Execute(test, run, seed, false, false, StubUse.NONE), agent, runs);
+                    }),
                     test,
                     suite);
         } catch (PlanException refusal) {
-            return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
+            return Explored.refused(spec, refusal);
         }
         Stream.concat(
                         runs.stream().flatMap(run -> run.find().stream()),
@@ -255,7 +273,7 @@ final class EndedTest {
                             .forJunit(find, exploration.test().getUniqueId()));
                 });
         return explored.orElseGet(
-                () -> Explored.notAtAll(spec, runs.get(runs.size() - 1).obstacle()));
+                () -> Explored.toMend(spec, runs.get(runs.size() - 1).obstacle()));
     }
 
     private boolean isAlone() {

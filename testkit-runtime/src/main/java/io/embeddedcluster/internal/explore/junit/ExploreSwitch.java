@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.explore.junit;
 
+import io.embeddedcluster.internal.explore.plan.Shard;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
+import io.embeddedcluster.internal.explore.setting.Failures;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.FaultTemplate;
@@ -7,20 +10,16 @@ import io.embeddedcluster.internal.junit.StoredResource;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.FailedTests;
-import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Explores ordinary tests if the setting {@code embeddedcluster.explore} is true. Each test first runs as usual. The explorations follow when its
@@ -45,11 +44,20 @@ final class ExploreSwitch {
     /**
      * The explorations that follow the last test of JUnit.
      *
+     * @param first the first test class
      * @param unreported the failures of all explorations that could not become {@link FailedTests}
      */
-    private record Deferred(List<EndedTest> tests, List<Throwable> unreported) {
+    private record Deferred(ExtensionContext first, List<EndedTest> tests, List<Throwable> unreported) {
         void run(ExtensionContext root) {
             unreported.addAll(EndedTest.exploreAll(EndedTest.byUrgency(tests), root));
+            if (demandsJudgedCase(first)) {
+                ExploringJvm.get()
+                        .switchUse
+                        .takeFailure()
+                        .map(AssertionError::new)
+                        .filter(failure -> !FailedTests.report(List.of(failure), first, "build", root))
+                        .ifPresent(unreported::add);
+            }
             if (!unreported.isEmpty()) {
                 throw FailedTests.together(unreported);
             }
@@ -58,7 +66,7 @@ final class ExploreSwitch {
 
     private ExploreSwitch(ExtensionContext outermost) {
         this.outermost = outermost;
-        this.deferred = afterLastTest(outermost.getRoot());
+        this.deferred = afterLastTest(outermost);
     }
 
     /**
@@ -74,6 +82,19 @@ final class ExploreSwitch {
                     ConfigurationParameters.EXPLORE + ": " + value + " (expected: true or false)");
         }
         return value.equals("true") && !isRepetition(context);
+    }
+
+    /** One shard may lack a judged case, because {@code merge} sees all of them. */
+    private static boolean demandsJudgedCase(ExtensionContext context) {
+        return isOn(context)
+                && JunitExploration.setting(context, ExplorationSpec.SHARD)
+                        .map(Shard::parse)
+                        .orElse(Shard.WHOLE)
+                        .equals(Shard.WHOLE)
+                && JunitExploration.setting(context, ExplorationSpec.FAIL)
+                        .map(Failures::parse)
+                        .orElse(Failures.DEFAULT)
+                        .hasAny();
     }
 
     /** {@return whether the testkit itself runs this test again} */
@@ -105,12 +126,13 @@ final class ExploreSwitch {
     }
 
     /** JUnit closes its oldest resource last. So all classes share one resource, which is older than the first application. */
-    private static Deferred afterLastTest(ExtensionContext root) {
+    private static Deferred afterLastTest(ExtensionContext outermost) {
+        ExtensionContext root = outermost.getRoot();
         Store store = root.getStore(NAMESPACE);
         return Objects.requireNonNull(store.getOrComputeIfAbsent(
                 Deferred.class,
                 key -> {
-                    Deferred made = new Deferred(new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
+                    Deferred made = new Deferred(outermost, new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
                     store.put(StoredResource.class, new StoredResource(() -> made.run(root)));
                     return made;
                 },
@@ -124,7 +146,7 @@ final class ExploreSwitch {
             return;
         }
         ExploringJvm.get().switchUse.noteCandidate();
-        if (choosesItsFaults(test.getRequiredTestMethod())) {
+        if (FaultTemplate.runs(test.getRequiredTestMethod())) {
             return;
         }
         try {
@@ -144,12 +166,6 @@ final class ExploreSwitch {
         return test.getConfigurationParameter(TestAnnotations.PARALLEL)
                 .filter(Boolean::parseBoolean)
                 .isPresent();
-    }
-
-    private static boolean choosesItsFaults(Method test) {
-        return AnnotationSupport.findRepeatableAnnotations(test, ExtendWith.class).stream()
-                .flatMap(extensions -> Stream.of(extensions.value()))
-                .anyMatch(FaultTemplate.class::isAssignableFrom);
     }
 
     /** Closes the applications of the tests with undeclared clusters, if this class is the outermost class. */

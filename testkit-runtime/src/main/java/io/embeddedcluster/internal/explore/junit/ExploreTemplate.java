@@ -49,6 +49,7 @@ final class ExploreTemplate {
         if (worker.isPresent()) {
             return Stream.of(runs).mapMulti(worker.get()::invoke);
         }
+        ExploringJvm.get().switchUse.noteResult(); // such a test fails by itself if it judges no case
         Retries.repeatFailure(context);
         try {
 
@@ -129,7 +130,7 @@ final class ExploreTemplate {
                 runs.replaceClustersOfOwner(0); // the application of an earlier test must not work beside the workers
                 exploration
                         .run(
-                                new OwnJvmRunner(runs.template(), isAlone(), this::begin),
+                                new OwnJvmRunner(exploration, isAlone(), this::begin),
                                 exploration.describe(true, UndeclaredRun.Mode.IGNORED),
                                 exploration.suite().withoutOthers())
                         .ifPresent(explored -> report(exploration, explored));
@@ -142,9 +143,9 @@ final class ExploreTemplate {
             return !ExploreSwitch.isParallel(runs.template());
         }
 
-        private CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent) {
+        private CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent, OwnJvmGuard guard) {
             runs.beginRun(seed);
-            RunInvocation invocation = new RunInvocation(run, agent, () -> {});
+            RunInvocation invocation = new RunInvocation(run, agent, guard::includeThisThread, () -> {});
             return OwnJvmRunner.undoAfter(isAlone(), () -> {
                 QuietConsole.unlessFailed(runs.template(), run, () -> fails(invocation));
                 return invocation.outcome(runs.areParallel());
@@ -160,7 +161,7 @@ final class ExploreTemplate {
                                     .listedFinds
                                     .forJunit(find, runs.template().getUniqueId())))));
             Failures failures = exploration.spec().failures();
-            Optional<String> complaint = explored.summary().complaint(failures);
+            Optional<String> complaint = explored.complaint(failures);
             if (explored.summary().hasFinds(failures)
                     || complaint.isPresent()
                     || !explored.failuresOfWorkers().isEmpty()) {

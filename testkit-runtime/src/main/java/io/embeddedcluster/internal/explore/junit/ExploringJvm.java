@@ -5,6 +5,10 @@ import io.embeddedcluster.internal.caller.SelfAttachment;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
 import io.embeddedcluster.internal.explore.run.SetUpPlace;
 import io.embeddedcluster.internal.explore.run.kept.KeptContext;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
+import io.embeddedcluster.internal.explore.run.store.OpenPorts;
+import io.embeddedcluster.internal.explore.run.store.Outside;
+import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.explore.run.worker.WorkerPool;
 import io.embeddedcluster.internal.explore.setting.LinesOfSeveralTests;
@@ -12,6 +16,7 @@ import io.embeddedcluster.internal.explore.summary.overview.NewExplorations;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +34,10 @@ final class ExploringJvm implements Bridge.Explorer {
 
     final AtomicLong nestedRunCount = new AtomicLong();
 
+    /** The guard of the run that the thread executes, or that has started the thread. */
+    @SuppressWarnings("ThreadLocalUsage") // The bridge has the only instance.
+    final InheritableThreadLocal<OutsideGuard> guardOfThread = new InheritableThreadLocal<>();
+
     /** Empty outside of a worker. */
     volatile Optional<WorkerMain> worker = Optional.empty();
 
@@ -41,6 +50,7 @@ final class ExploringJvm implements Bridge.Explorer {
     final Map<Optional<String>, Suite> suites = new ConcurrentHashMap<>();
 
     private @Nullable WorkerPool pool;
+    private @Nullable OpenPorts earlierPorts;
 
     private ExploringJvm() {}
 
@@ -53,6 +63,18 @@ final class ExploringJvm implements Bridge.Explorer {
             pool = new WorkerPool();
         }
         return pool;
+    }
+
+    /** {@return the ports at the first call, which comes before the first test unless JUnit runs without its listeners} */
+    synchronized OpenPorts earlierPorts() {
+        if (earlierPorts == null) {
+            earlierPorts = OpenPorts.now();
+        }
+        return earlierPorts;
+    }
+
+    Outside outside(NamedServers named) {
+        return new Outside(named, named.haveAll() ? new OpenPorts(Map.of(), Set.of()) : earlierPorts());
     }
 
     @Override

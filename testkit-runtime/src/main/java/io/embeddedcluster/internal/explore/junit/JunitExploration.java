@@ -79,7 +79,12 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
 
     /** {@return the test as a nested run or a worker needs it} The parameters are as in {@link WorkerOrders.ExploredTest}. */
     WorkerOrders.ExploredTest describe(boolean keepsClass, UndeclaredRun.Mode undeclared) {
-        return new WorkerOrders.ExploredTest(test.getUniqueId(), keepsClass, undeclared, WorkerProperties.all());
+        return new WorkerOrders.ExploredTest(
+                test.getUniqueId(),
+                keepsClass,
+                undeclared,
+                WorkerProperties.all(),
+                ExploringJvm.get().outside(spec.outside()));
     }
 
     /** As {@link Exploration#run}. */

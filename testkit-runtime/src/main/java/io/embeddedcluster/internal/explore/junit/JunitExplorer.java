@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.explore.junit;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.explore.run.SetUpPlace;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
+import io.embeddedcluster.internal.explore.run.store.OpenPorts;
 import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.junit.TestWorlds;
@@ -30,6 +32,7 @@ public final class JunitExplorer {
             ExplorationSpec.MINUTES,
             ExplorationSpec.EXCEPT,
             ExplorationSpec.FAIL,
+            NamedServers.SETTING,
             WorkerSettings.WORKERS,
             WorkerSettings.CONTEXT,
             WorkerSettings.TIME);
@@ -50,6 +53,16 @@ public final class JunitExplorer {
                 && (BuildTool.MAVEN.isCaller() || BuildTool.GRADLE.isCaller())) {
             ExploringJvm.get().sharesSuites = true;
         }
+    }
+
+    /** JUnit's launcher is about to begin tests that explore. Each server that listens already is none of theirs. */
+    public static void noteOpenPorts() {
+        OpenPorts unusedAreKept = ExploringJvm.get().earlierPorts();
+    }
+
+    /** With the switch, JUnit's launcher begins the tests of these classes. */
+    public static void noteClasses(Collection<Class<?>> classes) {
+        ExploringJvm.get().switchUse.noteClasses(classes);
     }
 
     /** Maven begins the classes with these unique ids. */

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.run.Dismissal;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Trial;
+import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.FailureFile;
@@ -140,7 +141,11 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
 
     @Override
     public void proceed() throws Throwable {
-        test.proceed();
+        try {
+            test.proceed();
+        } finally {
+            Optional.ofNullable(ExploringJvm.get().guardOfThread.get()).ifPresent(OutsideGuard::lookAtChildProcesses);
+        }
     }
 
     /** An application context closes only after the test. */

@@ -4,6 +4,8 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
+import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.stub.UnlinkedCalls;
 import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
@@ -20,18 +22,20 @@ final class OwnJvmRunner implements Runner {
     private final ExtensionContext test;
     private final Execution execution;
     private final boolean isAlone;
+    private final NamedServers named;
     private final UnlinkedCalls httpCalls;
     private Optional<LoadedAgent> agent = Optional.empty();
     private Optional<String> againstAgent = Optional.empty();
 
     /** Lets JUnit execute one run. */
     interface Execution {
-        CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent);
+        CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent, OwnJvmGuard guard);
     }
 
     /** @param isAlone whether no other test runs meanwhile; the agent would mix the calls of such a test with the calls of the run */
-    OwnJvmRunner(ExtensionContext test, boolean isAlone, Execution execution) {
-        this.test = test;
+    OwnJvmRunner(JunitExploration exploration, boolean isAlone, Execution execution) {
+        this.test = exploration.test();
+        this.named = exploration.spec().outside();
         this.isAlone = isAlone;
         this.execution = execution;
         httpCalls = new UnlinkedCalls(test.getRequiredTestClass());
@@ -49,13 +53,23 @@ final class OwnJvmRunner implements Runner {
 
     @Override
     public CompletableFuture<Outcome> begin(Run run, long seed) {
+        OwnJvmGuard guard = new OwnJvmGuard(named, isAlone);
         Runnable endOfWatch =
                 agent.filter(any -> !run.hasFaults()).map(httpCalls::watch).orElse(() -> {});
         try {
-            return withoutOldStores(test, () -> execution.begin(run, seed, agent));
+            return withoutOldStores(test, () -> execution.begin(run, seed, agent, guard))
+                    .thenApply(outcome -> outcome.with(guard.end()));
+        } catch (RuntimeException | Error breakdown) {
+            SeenStores unusedWithoutRun = guard.end();
+            throw breakdown;
         } finally {
             endOfWatch.run();
         }
+    }
+
+    @Override
+    public boolean canGuard() {
+        return OwnJvmGuard.isPossible(named);
     }
 
     @Override

@@ -3,25 +3,33 @@ package io.embeddedcluster.internal.explore.junit;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /** One run of an exploration as an invocation of a test template. Threading: JUnit can execute it on another thread. */
-final class RunInvocation extends WatchedInvocation implements LifecycleMethodExecutionExceptionHandler {
+final class RunInvocation extends WatchedInvocation
+        implements BeforeEachCallback, LifecycleMethodExecutionExceptionHandler {
 
     private final Run run;
     private final Optional<LoadedAgent> agent;
+    private final Runnable beforeSetUp;
     private final Runnable beforeTest;
 
-    /** @param beforeTest runs after the setup of the test */
-    RunInvocation(Run run, Optional<LoadedAgent> agent, Runnable beforeTest) {
+    /**
+     * @param beforeSetUp runs on the thread of the invocation, once or twice
+     * @param beforeTest runs after the setup of the test
+     */
+    RunInvocation(Run run, Optional<LoadedAgent> agent, Runnable beforeSetUp, Runnable beforeTest) {
         super(run.name());
         this.run = run;
         this.agent = agent;
+        this.beforeSetUp = beforeSetUp;
         this.beforeTest = beforeTest;
     }
 
@@ -39,6 +47,21 @@ final class RunInvocation extends WatchedInvocation implements LifecycleMethodEx
     /** {@return a failure that the run has not judged} */
     Optional<Throwable> otherFailure() {
         return failure().filter(any -> !run.outcome().isReported());
+    }
+
+    /** Spring starts its context for the new instance of the test. */
+    @Override
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> constructor, ReflectiveInvocationContext<Constructor<T>> which, ExtensionContext context)
+            throws Throwable {
+        beforeSetUp.run();
+        return constructor.proceed();
+    }
+
+    /** The tests of a class can share their instance. */
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        beforeSetUp.run();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.kept.KeptContext;
 import io.embeddedcluster.internal.explore.run.kept.KeptRuns;
+import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
@@ -65,6 +66,7 @@ final class WorkerMain {
     private Optional<WorkerOrders.ExploredTest> test = Optional.empty();
     private volatile Optional<KeptContext> keptContext = Optional.empty();
     private volatile Optional<SetUp> setUp = Optional.empty();
+    private Optional<OutsideGuard> guard = Optional.empty();
     private KeptRuns kept = new KeptRuns();
     private Optional<ScheduledFuture<?>> alarm = Optional.empty();
     private Supplier<SeenStores> storesOfRun = StoreWatch.NONE.begin();
@@ -138,7 +140,7 @@ final class WorkerMain {
         while (order instanceof Execute execute) {
             serveRuns(execute, run -> {
                 runs.beginRun(execute.seed());
-                RunInvocation invocation = new RunInvocation(run, agent, () -> meet(execute));
+                RunInvocation invocation = new RunInvocation(run, agent, () -> {}, () -> meet(execute));
                 Optional<Throwable> find = withSetUp(run, execute, () -> {
                     junit.accept(invocation);
                     return invocation.find();
@@ -242,6 +244,11 @@ final class WorkerMain {
         System.getProperties().putAll(properties);
         System.getProperties().keySet().retainAll(properties.keySet());
         stubs.beginTest(next.id());
+        // The threads of an earlier test can still run, so the guards overlap.
+        Optional<OutsideGuard> earlier = guard;
+        guard = Optional.of(new OutsideGuard(agent.orElseThrow(), next.outside(), () -> true));
+        guard.ifPresent(ExploringJvm.get().guardOfThread::set);
+        earlier.ifPresent(OutsideGuard::close);
     }
 
     private Optional<String> parameter(String key) {
@@ -283,7 +290,7 @@ final class WorkerMain {
 
     private void answerRun(Outcome outcome) {
         answer(new WorkerOrders.Executed(
-                outcome.with(storesOfRun.get()),
+                outcome.with(storesOfRun.get()).with(guard.orElseThrow().take()),
                 SkippedTime.takeObstacle(),
                 kept.obstacle().orElse(""),
                 keptContext.isEmpty() && leftovers.spoilWorker(),

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
+import io.embeddedcluster.internal.explore.run.store.Outside;
 import io.embeddedcluster.internal.explore.run.stub.StubUse;
 import io.embeddedcluster.internal.jvm.AgentFit;
 import java.io.Serializable;
@@ -20,8 +21,14 @@ final class WorkerOrders {
      * @param keepsClass whether the runs are invocations of one test template, which share the setup of their class
      * @param undeclared which clusters without an annotation belong to a run
      * @param properties the system properties of the test's JVM
+     * @param outside the servers that the runs must not reach
      */
-    record ExploredTest(String id, boolean keepsClass, UndeclaredRun.Mode undeclared, Map<String, String> properties)
+    record ExploredTest(
+            String id,
+            boolean keepsClass,
+            UndeclaredRun.Mode undeclared,
+            Map<String, String> properties,
+            Outside outside)
             implements Serializable {}
 
     /**

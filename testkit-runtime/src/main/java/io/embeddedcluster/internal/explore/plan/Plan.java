@@ -42,7 +42,7 @@ public record Plan(List<Case> cases, List<Case> further) {
 
     private static void requireFewSteps(long stepCount) {
         if (stepCount > MomentCounter.MOST_STEPS) {
-            throw new PlanException("the test has " + stepCount + " requests and effects (expected: at most "
+            throw PlanException.toMend("the test has " + stepCount + " requests and effects (expected: at most "
                     + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
     }
@@ -55,7 +55,7 @@ public record Plan(List<Case> cases, List<Case> further) {
     private static void requireOwnAddresses(Baselines baselines) {
         List<String> findings = baselines.second().counts().wrongAddresses();
         if (!findings.isEmpty() && !baselines.first().counts().wrongAddresses().isEmpty()) {
-            throw new PlanException(
+            throw PlanException.toMend(
                     String.join(", and ", findings)
                             + ", so a kill or a pause of the instance cannot stop this client (expected: clients that the instance creates"
                             + " with the addresses in instance.properties(), not with cluster.clientProperties() or other addresses of the cluster)");
@@ -79,8 +79,7 @@ public record Plan(List<Case> cases, List<Case> further) {
                         .flatMap(Plan::singles)
                         .findAny()
                         .isEmpty()) {
-            throw new PlanException(
-                    "the test has no moment for a fault (expected: an application that sends requests to a cluster or a link while the test method runs)");
+            throw PlanException.nothingToDisturb();
         }
         Plan whole = of(moments, baselines.momentsOfSetUp());
         List<Case> known = Stream.concat(whole.all(), spared(moments).stream()).toList();
@@ -90,7 +89,7 @@ public record Plan(List<Case> cases, List<Case> further) {
                     || FaultType.START.contains(name)
                     || baselines.both().anyMatch(run -> run.counts().mentions(name));
             if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
-                throw new PlanException("except: \"" + name
+                throw PlanException.toMend("except: \"" + name
                         + "\" (expected: a part of the name of a fault that this test allows, or of one of the moments "
                         + moments.stream().map(Moment::name).toList() + ")");
             }

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.agenda.EarlierResults;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
 import io.embeddedcluster.internal.explore.run.Trial;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
 import io.embeddedcluster.internal.explore.setting.AcceptedFinds;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
@@ -22,6 +23,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,6 +61,7 @@ public final class ProgramExplorer {
             @Nullable String seconds,
             @Nullable String shard,
             @Nullable String fail,
+            @Nullable String outside,
             List<String> except,
             List<String> also,
             int parallelism,
@@ -77,6 +80,7 @@ public final class ProgramExplorer {
                                     case ExplorationSpec.SECONDS -> options.seconds();
                                     case ExplorationSpec.SHARD -> options.shard();
                                     case ExplorationSpec.FAIL -> options.fail();
+                                    case NamedServers.SETTING -> options.outside();
                                     default -> null;
                                 })
                         .or(() -> JvmSettings.value(key)),
@@ -109,13 +113,13 @@ public final class ProgramExplorer {
         ResultFiles files = ending -> Files.createDirectories(results)
                 .resolve(FileName.ofWords(spec.test()) + ending)
                 .toAbsolutePath();
-        try (ProgramRuns runs = new ProgramRuns(test, StoreWatch.ofChildProcesses(), out)) {
+        try (ProgramRuns runs = new ProgramRuns(test, StoreWatch.ofChildProcesses(spec.outside()), out)) {
             Explored explored = explore(runs, files, out);
             Summary summary = explored.summary();
             new Overview(List.of(summary), Map.of(), List.of()).showInJob().ifPresent(out::println);
             explored.write(files, file -> {}).lines().forEach(out::println);
             out.flush();
-            Optional<String> complaint = summary.complaint(spec.failures());
+            Optional<String> complaint = explored.complaint(spec.failures());
             complaint.ifPresent(text -> text.lines().forEach(err::println));
             err.println(summary.lastLine() + (runs.isInterrupted() ? " The exploration was interrupted." : ""));
             err.flush();
@@ -141,7 +145,7 @@ public final class ProgramExplorer {
                                     ? "the runs without faults have not ended"
                                     : "the test fails without any fault"));
         } catch (PlanException refusal) {
-            return Explored.notAtAll(spec, String.valueOf(refusal.getMessage()));
+            return Explored.refused(spec, refusal);
         }
     }
 
@@ -179,9 +183,11 @@ public final class ProgramExplorer {
         List<Summary> merged = Merger.merge(List.copyOf(parts.values()));
         merged.forEach(summary -> summary.text().lines().forEach(out::println));
         new Overview(merged, parts, List.of()).publish(folder).forEach(out::println);
-        List<String> complaints = merged.stream()
-                .flatMap(summary -> summary.complaint(failures).stream())
-                .toList();
+        List<String> complaints = new ArrayList<>();
+        merged.forEach(summary -> summary.complaint(failures).ifPresent(complaints::add));
+        if (complaints.isEmpty() && failures.hasAny() && merged.stream().allMatch(Summary::isWithoutResult)) {
+            complaints.add("No job has judged a case.");
+        }
         complaints.stream().flatMap(String::lines).forEach(out::println);
         out.flush();
         return complaints.isEmpty() && merged.stream().noneMatch(summary -> summary.hasFinds(failures));

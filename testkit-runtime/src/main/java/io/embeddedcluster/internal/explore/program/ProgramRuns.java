@@ -70,6 +70,11 @@ final class ProgramRuns implements Runner, AutoCloseable {
     }
 
     @Override
+    public String outsideOption() {
+        return "--outside ";
+    }
+
+    @Override
     public boolean printsFinds() {
         return true;
     }
@@ -86,7 +91,7 @@ final class ProgramRuns implements Runner, AutoCloseable {
     }
 
     private Outcome executeAndPrint(String title, Run run, long seed) {
-        Supplier<SeenStores> watch = run.watchStores(storeWatch);
+        Supplier<SeenStores> watch = storeWatch.begin();
         SeenStores stores;
         try {
             print(title + execute(run, seed));

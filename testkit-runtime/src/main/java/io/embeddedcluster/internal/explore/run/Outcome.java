@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
+import io.embeddedcluster.internal.explore.run.store.ForeignStore;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.report.Picture;
 import java.io.Serializable;
@@ -183,7 +184,8 @@ public final class Outcome implements Serializable {
 
     /** {@return whether the JVM of this run can execute another run} A failure without a fault can come from what earlier runs have left there. */
     public boolean leavesWorkerUsable(Run run) {
-        return run.hasFaults() ? kind != Kind.FAILED_OUTSIDE && kind != Kind.LOST : hasPassed();
+        return !stores.have(ForeignStore.Kind.FORBIDDEN)
+                && (run.hasFaults() ? kind != Kind.FAILED_OUTSIDE && kind != Kind.LOST : hasPassed());
     }
 
     /** {@return how a run has ended that has thrown nothing, in words} An instance can still have failed afterwards. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run;
 
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,6 +19,16 @@ public interface Runner {
     /** Begins runs whose test methods overlap as far as possible. */
     default List<CompletableFuture<Outcome>> beginTogether(List<? extends Run> runs, long seed) {
         return runs.stream().map(run -> begin(run, seed)).toList();
+    }
+
+    /** {@return false if this runner refuses each run, because it cannot keep a run away from the servers outside the test} */
+    default boolean canGuard() {
+        return true;
+    }
+
+    /** {@return the beginning of the option with which the user of this runner names servers outside the test} */
+    default String outsideOption() {
+        return NamedServers.OPTION;
     }
 
     /** Lets later runs see whose call each request is. */

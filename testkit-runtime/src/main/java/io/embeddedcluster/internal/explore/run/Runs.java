@@ -2,17 +2,21 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.explore.plan.Baseline;
+import io.embeddedcluster.internal.explore.run.store.ForeignStore.Kind;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Begins and counts the runs of one exploration, and gives all of them the seed of the first run that has passed. Threading: one thread. */
 public final class Runs {
@@ -23,7 +27,8 @@ public final class Runs {
     private final Runner own;
     private final List<CompletableFuture<Outcome>> openInOwnJvm = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> open = new ArrayList<>();
-    private final List<String> withoutCleanup = new CopyOnWriteArrayList<>();
+    private final NamedServers named;
+    private final AtomicReference<@Nullable String> stop = new AtomicReference<>();
     private volatile boolean guardsStores;
     private long seed;
     private int count;
@@ -34,8 +39,9 @@ public final class Runs {
      * @param own executes runs in the JVM of the test
      * @param seed 0 for a random seed
      */
-    public Runs(Runner own, long seed) {
+    public Runs(Runner own, long seed, NamedServers named) {
         this.own = own;
+        this.named = named;
         this.seed = seed;
     }
 
@@ -54,27 +60,39 @@ public final class Runs {
         guardsStores = true;
     }
 
-    /** {@return a sentence that says why no further run begins} */
+    /** {@return why no further run begins, as a text that can follow the word "because"} */
     public Optional<String> reasonToStop() {
-        return withoutCleanup.stream()
-                .findFirst()
-                .map(name ->
-                        "The exploration has stopped, because the cleanup of the test may not have finished in the run \""
-                                + name + "\". Check the data in these stores.");
+        return Optional.ofNullable(stop.get());
     }
 
     /** Begins a run, unless the exploration has stopped. */
     public CompletableFuture<Outcome> begin(Runner runner, Run run) {
-        if (!withoutCleanup.isEmpty()) {
+        if (reasonToStop().isPresent()) {
             return CompletableFuture.completedFuture(Outcome.NOT_BEGUN);
         }
         count++;
-        return noted(runner, runner.begin(run, seed).thenApply(outcome -> {
-            if (guardsStores && outcome.mayHaveLeftData()) {
-                withoutCleanup.add(run.name());
-            }
-            return outcome;
-        }));
+        return noted(runner, runner.begin(run, seed).thenApply(outcome -> checked(run, outcome)));
+    }
+
+    /** A run that has lacked a server says nothing about the application, so it counts as a run that has not begun. */
+    private Outcome checked(Run run, Outcome outcome) {
+        List<String> forbidden = outcome.stores().places(Kind.FORBIDDEN);
+        if (!forbidden.isEmpty()) {
+            stop("the run \"" + run.name() + "\" has tried to reach " + String.join(" and ", forbidden)
+                    + ", which neither the testkit nor the test has started. If each repeat of the test may do this, add "
+                    + own.outsideOption() + named.with(forbidden));
+            return outcome.isReported() ? outcome : Outcome.NOT_BEGUN;
+        }
+        if (outcome.mayHaveLeftData()
+                && (guardsStores || (run.hasFaults() && outcome.stores().have(Kind.SERVER)))) {
+            stop("the cleanup of the test may not have finished in the run \"" + run.name()
+                    + "\". Check the data in the stores that the testkit does not restore.");
+        }
+        return outcome;
+    }
+
+    private void stop(String reason) {
+        stop.compareAndSet(null, reason);
     }
 
     /** Begins a run, and waits for its end. */
@@ -97,8 +115,9 @@ public final class Runs {
     /** Executes runs side by side. */
     public List<Outcome> executeTogether(Runner runner, List<QuietRun> runs) {
         count += runs.size();
-        return runner.beginTogether(runs, seed).stream()
-                .map(end -> learnSeed(await(noted(runner, end))))
+        List<CompletableFuture<Outcome>> ends = runner.beginTogether(runs, seed);
+        return IntStream.range(0, runs.size())
+                .mapToObj(index -> learnSeed(checked(runs.get(index), await(noted(runner, ends.get(index))))))
                 .toList();
     }
 

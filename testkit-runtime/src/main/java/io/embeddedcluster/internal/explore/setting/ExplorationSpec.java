@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.setting;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.explore.plan.Shard;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,7 @@ public record ExplorationSpec(
         boolean endsWithPlan,
         Failures failures,
         AcceptedFinds accepted,
+        NamedServers outside,
         Optional<Path> records,
         Predicate<String> caseNames) {
 
@@ -94,6 +96,7 @@ public record ExplorationSpec(
                 true,
                 Failures.DEFAULT,
                 AcceptedFinds.NONE,
+                NamedServers.NONE,
                 Optional.empty(),
                 name -> true);
     }
@@ -125,6 +128,7 @@ public record ExplorationSpec(
                 Boolean.getBoolean(ONLY_PLAN) && settings.apply(BEYOND_PLAN).isEmpty(),
                 settings.apply(FAIL).map(Failures::parse).orElse(Failures.DEFAULT),
                 accepted,
+                settings.apply(NamedServers.SETTING).map(NamedServers::parse).orElse(NamedServers.NONE),
                 settings.apply(RECORDS).map(Path::of),
                 Pattern.compile(settings.apply(CASES).orElse(".*"), Pattern.DOTALL)
                         .asMatchPredicate());

@@ -35,6 +35,11 @@ public record Failures(Set<String> names) {
         return names.contains(result.category().name().toLowerCase(Locale.ROOT));
     }
 
+    /** {@return false if the user wants only reports} */
+    public boolean hasAny() {
+        return !names.contains("none");
+    }
+
     /** {@return whether a note fails a build} */
     public boolean hasNotes() {
         return names.contains("note");

@@ -1,9 +1,12 @@
 package io.embeddedcluster.internal.explore.summary;
 
 import io.embeddedcluster.internal.explore.judge.Unjudged;
+import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
+import io.embeddedcluster.internal.explore.setting.Failures;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -22,35 +25,67 @@ public final class Explored {
     private final Album album;
     private final Map<String, AssertionError> failuresOfWorkers;
     private final Optional<Duration> timeInWorker;
+    private final Optional<String> stop;
+    private final boolean needsMending;
 
-    /** Takes the parts, which the getters explain. */
+    /**
+     * Takes the parts, which the getters explain.
+     *
+     * @param stop why the runs have ended early, to do no harm outside the test
+     */
     public Explored(
             Summary summary,
             Album album,
             Map<String, AssertionError> failuresOfWorkers,
-            Optional<Duration> timeInWorker) {
+            Optional<Duration> timeInWorker,
+            Optional<String> stop) {
+        this(summary, album, failuresOfWorkers, timeInWorker, stop, summary.hasMissedAllMoments());
+    }
+
+    private Explored(
+            Summary summary,
+            Album album,
+            Map<String, AssertionError> failuresOfWorkers,
+            Optional<Duration> timeInWorker,
+            Optional<String> stop,
+            boolean needsMending) {
+        this.stop = stop;
+        this.needsMending = needsMending;
         this.summary = summary;
         this.album = album;
         this.failuresOfWorkers = failuresOfWorkers;
         this.timeInWorker = timeInWorker;
     }
 
-    /** {@return the result for a test that could not be explored} */
+    /** {@return the result for a test that could not be explored, for a reason that fails no build} */
     public static Explored notAtAll(ExplorationSpec spec, String obstacle) {
-        return notAtAll(spec, obstacle, List.of());
+        return notAtAll(spec, obstacle, List.of(), false);
     }
 
-    private static Explored notAtAll(ExplorationSpec spec, String obstacle, List<Summary.Row> rows) {
+    /** {@return the result for a test that the user must mend, so that it can be explored} */
+    public static Explored toMend(ExplorationSpec spec, String obstacle) {
+        return notAtAll(spec, obstacle, List.of(), true);
+    }
+
+    /** {@return the result for a test whose cases could not begin} */
+    public static Explored refused(ExplorationSpec spec, PlanException refusal) {
+        return notAtAll(spec, String.valueOf(refusal.getMessage()), List.of(), refusal.needsMending());
+    }
+
+    private static Explored notAtAll(
+            ExplorationSpec spec, String obstacle, List<Summary.Row> rows, boolean needsMending) {
         return new Explored(
                 new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, rows, obstacle, List.of(), List.of(), false),
                 new Album(Picture.NONE),
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                needsMending);
     }
 
     /** {@return the result for a test that must wait for the next build} */
     public static Explored postponed(ExplorationSpec spec, List<Summary.Row> untried) {
-        return notAtAll(spec, Summary.NO_TIME, untried);
+        return notAtAll(spec, Summary.NO_TIME, untried, false);
     }
 
     /** {@return the same result for a test that has not asked for its exploration} */
@@ -68,7 +103,15 @@ public final class Explored {
                         true),
                 album,
                 failuresOfWorkers,
-                timeInWorker);
+                timeInWorker,
+                stop,
+                needsMending);
+    }
+
+    /** {@return why the exploration fails a build, apart from its finds} */
+    public Optional<String> complaint(Failures failures) {
+        return stop.map(reason -> summary.title() + "stopped, because " + Shown.line(reason))
+                .or(() -> needsMending && failures.hasAny() ? summary.notExplored() : summary.complaint(failures));
     }
 
     /** {@return what the exploration has tried} */

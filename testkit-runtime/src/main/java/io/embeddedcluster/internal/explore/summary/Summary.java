@@ -107,7 +107,7 @@ public record Summary(
         if (failures.hasUnexplored()
                 && !isPostponed()
                 && (!obstacle.isEmpty() || (isWithoutResult() && shard.equals(Shard.WHOLE)))) {
-            return whyUnexplored().map(reason -> title() + "not explored, because " + reason);
+            return notExplored();
         }
         if (!obstacle.isEmpty() || hasFinds(failures)) {
             return Optional.empty();
@@ -123,6 +123,18 @@ public record Summary(
                 .toList();
         return Optional.of(title() + "the settings let unknown results fail the build: " + counts(unknown) + ".")
                 .filter(any -> !unknown.isEmpty());
+    }
+
+    Optional<String> notExplored() {
+        return whyUnexplored().map(reason -> title() + "not explored, because " + reason);
+    }
+
+    /** {@return whether each run has skipped the work that its fault has waited for} One shard may have had bad luck. */
+    boolean hasMissedAllMoments() {
+        long missedCount = count(Judgment.NOT_REACHED::equals);
+        return missedCount > 0
+                && missedCount + count(Result.Category.NOT_TRIED) == rows.size()
+                && shard.equals(Shard.WHOLE);
     }
 
     /** {@return sentences about the moments and faults that had no chance, and then the remarks} */
@@ -147,8 +159,7 @@ public record Summary(
 
     /** {@return the reason and the remedy, if no case was judged} */
     public Optional<String> whyUnexplored() {
-        return Optional.of(obstacle.isEmpty() ? whyWithoutResult() : obstacle + ".")
-                .filter(any -> isWithoutResult());
+        return Optional.of(obstacle.isEmpty() ? whyWithoutResult() : obstacle).filter(any -> isWithoutResult());
     }
 
     private String whyWithoutResult() {
@@ -196,7 +207,7 @@ public record Summary(
                 .toList();
     }
 
-    private String title() {
+    String title() {
         return "Exploration of " + Shown.line(test) + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
     }
 

@@ -10,6 +10,7 @@ public final class OwnPorts {
 
     private static final Map<Object, Integer> BY_HOLDER = new ConcurrentHashMap<>();
     private static final Set<InetSocketAddress> CONTAINERS = ConcurrentHashMap.newKeySet();
+    private static final Set<InetSocketAddress> OF_ALL_CONTAINERS = ConcurrentHashMap.newKeySet();
 
     private OwnPorts() {}
 
@@ -32,6 +33,21 @@ public final class OwnPorts {
         }
         CONTAINERS.add(server);
         return () -> CONTAINERS.remove(server);
+    }
+
+    /**
+     * Notes a port of any container that a test has asked for. Other JVMs can use the same container.
+     *
+     * @return a function that forgets the port
+     */
+    public static Runnable addAnyContainer(InetSocketAddress server) {
+        OF_ALL_CONTAINERS.add(server);
+        return () -> OF_ALL_CONTAINERS.remove(server);
+    }
+
+    /** {@return whether {@link #addAnyContainer} has noted this server} */
+    public static boolean haveContainer(InetSocketAddress server) {
+        return OF_ALL_CONTAINERS.contains(server);
     }
 
     /** {@return whether a server belongs to this JVM at this moment} */

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -17,7 +18,7 @@ class RunsTest {
 
     private final ForkJoinPool junit = new ForkJoinPool(1);
     private final Runner own = (run, seed) -> CompletableFuture.supplyAsync(() -> Outcome.NOT_BEGUN, junit);
-    private final Runs runs = new Runs(own, 1);
+    private final Runs runs = new Runs(own, 1, NamedServers.NONE);
 
     @AfterEach
     void endPool() {

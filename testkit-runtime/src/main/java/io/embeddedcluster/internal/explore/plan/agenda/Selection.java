@@ -6,7 +6,9 @@ import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Plan;
 import io.embeddedcluster.internal.explore.plan.Timing;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Moment;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,8 +18,9 @@ import java.util.stream.Stream;
  *
  * @param sparesSetUp whether the test has stores that the testkit does not restore. A setup that a fault ends half-way would let the cleanup put
  *     back what the setup has never saved
+ * @param moments of the test method
  */
-public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean sparesSetUp) {
+public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean sparesSetUp, List<Moment> moments) {
 
     /** {@return the wanted part of the plan} */
     public Plan plan() {
@@ -44,8 +47,9 @@ public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean
 
     /** {@return one sentence with the faults that would apply, and that the user has not asked for} */
     public Optional<String> remarkOnUnrequestedFaults() {
-        List<String> names = unrequested()
-                .filter(name -> whole.all().anyMatch(planned -> planned.faults().equals(name)))
+        List<String> names = FaultType.ON_REQUEST.stream()
+                .filter(name -> whole.all()
+                        .anyMatch(planned -> planned.faults().equals(name) && lacksRequest(planned.lastAim())))
                 .toList();
         return Optional.of("To add faults that only some deployments have, set " + ExplorationSpec.ALSO + "="
                         + String.join(",", names) + ".")
@@ -70,15 +74,18 @@ public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean
         return spec.shard().has(planned) && isWanted(planned);
     }
 
-    private Stream<String> unrequested() {
-        return FaultType.ON_REQUEST.stream().filter(name -> !spec.also().contains(name));
+    private boolean lacksRequest(ArmedFault.Aim aim) {
+        return FaultType.ON_REQUEST.contains(aim.fault())
+                && !spec.also().contains(aim.fault())
+                && moments.stream()
+                        .filter(moment -> moment.name().equals(aim.moment()))
+                        .flatMap(moment -> moment.faultTypes().stream())
+                        .noneMatch(type -> type.name().equals(aim.fault()) && type.suitsSetUp());
     }
 
     private boolean isWanted(Case planned) {
         return spec.caseNames().test(planned.name())
-                && unrequested()
-                        .noneMatch(name -> planned.aims().stream()
-                                .anyMatch(aim -> aim.fault().equals(name)))
+                && planned.aims().stream().noneMatch(this::lacksRequest)
                 && Stream.concat(spec.except().stream(), spec.exceptAnywhere().stream())
                         .noneMatch(name -> Plan.isNamed(planned, name));
     }

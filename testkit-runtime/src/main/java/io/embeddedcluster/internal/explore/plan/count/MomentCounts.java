@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
+import io.embeddedcluster.internal.bridge.AddedDurability;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
@@ -47,8 +49,12 @@ public record MomentCounts(
     /** If one kind of request of one client has more subjects, all of them are one moment. */
     static final int MOST_SUBJECTS = 6;
 
-    /** The parts of a {@link FaultType} that a plan needs. */
-    public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits)
+    /**
+     * The parts of a {@link FaultType} that a plan needs.
+     *
+     * @param suitsSetUp whether the set-up of the test asks for a fault of {@link FaultType#ON_REQUEST}
+     */
+    public record Option(String name, FaultType.Side side, int rank, Set<FaultType.Trait> traits, boolean suitsSetUp)
             implements Serializable {
 
         /** {@return whether the fault outlasts the waits of a test} */
@@ -58,10 +64,17 @@ public record MomentCounts(
 
         /** {@return a function that lists the faults at an occurrence} The clusters must run. */
         static Function<Occurrence, List<Option>> at(Moments moments) {
-            return FaultCatalog.ofOccurrences(moments)
-                    .andThen(all -> all.stream()
-                            .map(type -> new Option(type.name(), type.side(), type.rank(), type.traits()))
-                            .toList());
+            Function<Occurrence, List<FaultType>> types = FaultCatalog.ofOccurrences(moments);
+            return occurrence -> {
+                Set<String> losses = Bridge.lasting()
+                        .durabilityOf(occurrence.member().cluster())
+                        .map(AddedDurability::losses)
+                        .orElse(Set.of());
+                return types.apply(occurrence).stream()
+                        .map(type -> new Option(
+                                type.name(), type.side(), type.rank(), type.traits(), losses.contains(type.name())))
+                        .toList();
+            };
         }
     }
 

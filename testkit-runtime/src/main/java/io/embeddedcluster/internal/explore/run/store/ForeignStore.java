@@ -27,6 +27,8 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
         DATABASE,
         /** A server in another process. It need not keep any data. */
         SERVER,
+        /** A server {@link Outside} that the user has not named. */
+        FORBIDDEN,
         /** A file that the test both reads and writes. */
         FILE
     }
@@ -45,11 +47,12 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
 
     /** {@return the server at an address; empty if the testkit has started it} */
     static Optional<ForeignStore> server(InetSocketAddress address) {
-        String host = address.getHostString();
-        return OwnPorts.own(address)
-                ? Optional.empty()
-                : Optional.of(new ForeignStore(
-                        Kind.SERVER, (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort()));
+        return OwnPorts.own(address) ? Optional.empty() : Optional.of(at(Kind.SERVER, address));
+    }
+
+    static ForeignStore at(Kind kind, InetSocketAddress server) {
+        String host = server.getHostString();
+        return new ForeignStore(kind, (host.contains(":") ? "[" + host + "]" : host) + ":" + server.getPort());
     }
 
     /** {@return the file at a path; empty if it is gone, or if it is a temporary file of the testkit} */
@@ -68,7 +71,7 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
         return database.kind == Kind.DATABASE
                 && switch (kind) {
                     case DATABASE -> false;
-                    case SERVER -> (byNumber(url) + "/").contains("//" + byNumber(place) + "/");
+                    case SERVER, FORBIDDEN -> (byNumber(url) + "/").contains("//" + byNumber(place) + "/");
                     case FILE -> !url.contains("//") && stemOf(url).equals(stemOf(place));
                 };
     }

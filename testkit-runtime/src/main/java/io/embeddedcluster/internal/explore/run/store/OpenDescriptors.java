@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.run.store;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -14,9 +15,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,36 +42,58 @@ final class OpenDescriptors {
 
     private final Supplier<Stream<ProcessHandle>> processes;
     private final Set<String> ignored;
+    private final Function<InetSocketAddress, Optional<ForeignStore>> serverAt;
     private final CountDownLatch end = new CountDownLatch(1);
     private final Map<String, Integer> lookCounts = new HashMap<>();
     private final Set<Integer> ownPorts = new HashSet<>();
     private final Set<ForeignStore> servers = new HashSet<>();
     private final Set<String> files = new HashSet<>();
 
-    private OpenDescriptors(Supplier<Stream<ProcessHandle>> processes, Set<String> ignored) {
+    private OpenDescriptors(
+            Supplier<Stream<ProcessHandle>> processes,
+            Set<String> ignored,
+            Function<InetSocketAddress, Optional<ForeignStore>> serverAt) {
+        this.serverAt = serverAt;
         this.processes = processes;
         this.ignored = ignored;
     }
 
     static StoreWatch ofThisProcess() {
         Set<String> earlier = targetsOf(ProcessHandle.current());
-        return () -> begin(() -> Stream.of(ProcessHandle.current()), earlier);
+        return () -> begin(() -> Stream.of(ProcessHandle.current()), earlier, ForeignStore::server);
     }
 
-    static StoreWatch ofNewDescendants() {
+    static StoreWatch ofNewDescendants(Outside outside) {
         ProcessHandle self = ProcessHandle.current();
         return () -> {
             Set<ProcessHandle> earlier = self.descendants().collect(Collectors.toSet());
             // Until a new process has loaded its program, it has the descriptors of this JVM.
-            return begin(() -> self.descendants().filter(each -> !earlier.contains(each)), targetsOf(self));
+            return begin(
+                    () -> self.descendants().filter(each -> !earlier.contains(each)),
+                    targetsOf(self),
+                    address -> outside.serverAt(address).or(() -> ForeignStore.server(address)));
         };
     }
 
-    private static Supplier<SeenStores> begin(Supplier<Stream<ProcessHandle>> processes, Set<String> ignored) {
-        if (!Files.isReadable(Path.of("/proc/net/tcp"))) {
+    /** {@return the servers outside to which some processes have a connection at this moment} */
+    static Set<ForeignStore> serversOf(List<ProcessHandle> processes, Outside outside) {
+        OpenDescriptors watch = new OpenDescriptors(processes::stream, Set.of(), outside::serverAt);
+        watch.end.countDown();
+        return !TcpSocket.areListed()
+                ? Set.of()
+                : watch.lookUntilEnd().all().stream()
+                        .filter(store -> store.kind() != ForeignStore.Kind.FILE)
+                        .collect(Collectors.toSet());
+    }
+
+    private static Supplier<SeenStores> begin(
+            Supplier<Stream<ProcessHandle>> processes,
+            Set<String> ignored,
+            Function<InetSocketAddress, Optional<ForeignStore>> serverAt) {
+        if (!TcpSocket.areListed()) {
             return StoreWatch.NONE.begin();
         }
-        OpenDescriptors watch = new OpenDescriptors(processes, ignored);
+        OpenDescriptors watch = new OpenDescriptors(processes, ignored, serverAt);
         CompletableFuture<SeenStores> seen = CompletableFuture.supplyAsync(watch::lookUntilEnd, work -> {
             Thread thread = new Thread(work, "embedded-cluster-stores");
             thread.setDaemon(true);
@@ -127,7 +152,7 @@ final class OpenDescriptors {
             if (newSockets.contains(socket.target())) {
                 lookCounts.put(socket.target(), socket.isConnecting() ? 0 : MOST_LOOKS_AT_SOCKET);
                 if (isClient(socket) && !leadsToOwnPort(socket)) {
-                    ForeignStore.server(socket.remote()).ifPresent(servers::add);
+                    serverAt.apply(socket.remote()).ifPresent(servers::add);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.run.store;
 
 import java.io.Serializable;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +28,17 @@ public record SeenStores(Set<ForeignStore> all, boolean isWatched) implements Se
                 isWatched || more.isWatched);
     }
 
+    /** {@return the places of the stores of this kind, in their order} */
+    public List<String> places(ForeignStore.Kind kind) {
+        return all.stream()
+                .filter(store -> store.kind() == kind)
+                .map(ForeignStore::place)
+                .sorted()
+                .toList();
+    }
+
     /** {@return whether one of the stores has this kind} */
     public boolean have(ForeignStore.Kind kind) {
-        return all.stream().anyMatch(store -> store.kind() == kind);
+        return !places(kind).isEmpty();
     }
 }

@@ -27,9 +27,9 @@ public interface StoreWatch {
         };
     }
 
-    /** {@return a watch of the processes that this JVM starts during a run} */
-    static StoreWatch ofChildProcesses() {
-        return OpenDescriptors.ofNewDescendants();
+    /** {@return a watch of the processes that this JVM starts during a run} It sees a forbidden server, but cannot refuse the connection. */
+    static StoreWatch ofChildProcesses(NamedServers named) {
+        return TcpSocket.areListed() ? OpenDescriptors.ofNewDescendants(new Outside(named, OpenPorts.now())) : NONE;
     }
 
     private static SeenStores takeFromAgent() {

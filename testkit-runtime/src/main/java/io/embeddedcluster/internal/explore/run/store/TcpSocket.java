@@ -27,6 +27,11 @@ record TcpSocket(String target, InetSocketAddress local, InetSocketAddress remot
     /** After some tests, thousands of closed sockets have this state. A watch would miss other descriptors while it parses their lines. */
     private static final String TIME_WAIT = " 06 ";
 
+    /** {@return whether this system lists its sockets as Linux does} */
+    static boolean areListed() {
+        return Files.isReadable(Path.of("/proc/net/tcp"));
+    }
+
     /** {@return the sockets that a process can still have open} */
     static List<TcpSocket> all() throws IOException {
         List<TcpSocket> sockets = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.run.way;
 
 import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.Timing;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.QuietRun;
@@ -67,7 +68,11 @@ public final class Calibration {
         this.title = title;
     }
 
-    /** {@return the way; empty if the test does not pass twice in its own JVM either, which has then reported the failure} */
+    /**
+     * Returns the way; empty if the test does not pass twice in its own JVM either, which has then reported the failure.
+     *
+     * @throws PlanException if a run has tried to reach a server that the user must name
+     */
     public Optional<Calibrated> run() {
         reason = jvms.workers().flatMap(Workers::obstacle).orElse("");
         Optional<Workers> workers = jvms.workers().filter(any -> reason.isEmpty());
@@ -155,6 +160,9 @@ public final class Calibration {
 
     private Outcome alone(Runner runner, QuietRun run) {
         Outcome outcome = runs.execute(runner, run);
+        runs.reasonToStop().ifPresent(reason -> {
+            throw PlanException.toMend(reason);
+        });
         stores = stores.plus(outcome.stores());
         return outcome;
     }

@@ -134,7 +134,9 @@ public final class Way {
     /** {@return what shows a find in real time} All open runs end first. A run in the own JVM must not meet the data of earlier tests. */
     public Runner runnerInRealTime() {
         makeRoomForOwnJvm();
-        return home.filter(workers -> Bridge.data().hasLeftovers() || workers.differFromOwnJvm())
+        return home.filter(workers -> Bridge.data().hasLeftovers()
+                        || workers.differFromOwnJvm()
+                        || !jvms.own().canGuard())
                 .map(workers -> workers.runner(false))
                 .orElse(jvms.own());
     }

@@ -24,11 +24,12 @@ import java.util.stream.Stream;
 /**
  * One run of Maven or Gradle, with all its modules and JVMs.
  *
+ * @param project the folder of the top project
  * @param folder for the page
  * @param id the same in all JVMs of the build
  * @param begin older files for tools belong to earlier builds
  */
-record Build(Path folder, long id, Instant begin) {
+record Build(Path project, Path folder, long id, Instant begin) {
 
     /** Lists the files for tools that the JVMs of the latest builds have written, one path in each line. */
     private static final String LIST = "explorations.list";
@@ -43,7 +44,10 @@ record Build(Path folder, long id, Instant begin) {
                 .findFirst()
                 .orElse(self);
         return new Build(
-                folderOf(module), tool.pid(), tool.info().startInstant().orElse(Instant.MAX));
+                topOf(module),
+                folderOf(module),
+                tool.pid(),
+                tool.info().startInstant().orElse(Instant.MAX));
     }
 
     /** {@return the output folder of the top project} */
@@ -54,12 +58,19 @@ record Build(Path folder, long id, Instant begin) {
         if (!Files.isDirectory(module.resolve("build"))) {
             return ReportFolder.of(module);
         }
+        return topOfGradle(module).resolve("build");
+    }
+
+    private static Path topOf(Path module) {
+        return Files.exists(module.resolve("pom.xml")) ? topOfMaven(module) : topOfGradle(module);
+    }
+
+    private static Path topOfGradle(Path module) {
         return upFrom(module)
                 .filter(above -> Files.exists(above.resolve("settings.gradle"))
                         || Files.exists(above.resolve("settings.gradle.kts")))
                 .findFirst()
-                .orElse(module)
-                .resolve("build");
+                .orElse(module);
     }
 
     private static Path topOfMaven(Path module) {
@@ -120,7 +131,7 @@ record Build(Path folder, long id, Instant begin) {
     }
 
     /** A daemon or an IDE outlives its builds, so its list can have the explorations of earlier builds. */
-    private boolean isOneRunOfMaven() {
+    boolean isOneRunOfMaven() {
         return ProcessHandle.of(id)
                 .flatMap(tool -> tool.info().commandLine())
                 .filter(line -> line.contains("classworlds.launcher") && !line.contains("mvnd"))

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.store.ForeignStore;
+import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +37,7 @@ class CalibrationTest {
 
     private Optional<Calibration.Calibrated> calibrate(Optional<Workers> workers) {
         Runner own = new GivenRunner(OWN);
-        return new Calibration(new Way.Jvms(new Runs(own, 1), own, workers, false), 1, "").run();
+        return new Calibration(new Way.Jvms(new Runs(own, 1, NamedServers.NONE), own, workers, false), 1, "").run();
     }
 
     private Calibration.Calibrated withWorkers() {

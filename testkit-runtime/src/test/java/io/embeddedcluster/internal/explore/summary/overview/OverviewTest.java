@@ -51,7 +51,7 @@ class OverviewTest {
     }
 
     private List<String> endJvm(long build, Path... files) {
-        return new Build(folder.resolve("target"), build, BEGIN)
+        return new Build(folder, folder.resolve("target"), build, BEGIN)
                 .add(List.of(files), Optional.of(new JobSummary(job())));
     }
 
