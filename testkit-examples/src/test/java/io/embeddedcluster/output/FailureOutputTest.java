@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
@@ -116,6 +117,24 @@ class FailureOutputTest {
                 client.configSet("masterauth", SECRET);
                 client.auth("eve", SECRET);
             }
+        }
+    }
+
+    @Test
+    void faultThatHasNeverFiredNamesItsGroupAsText() throws IOException {
+        assertThat(safeOutputsOf(UnfiredFaultTestCase.class).endingWith("failures"))
+                .contains("forged");
+    }
+
+    @EmbeddedCluster
+    static class UnfiredFaultTestCase {
+        @Test
+        void test(Cluster cluster) {
+            cluster.faults()
+                    .onEveryBroker()
+                    .request(KafkaRequest.OFFSET_COMMIT)
+                    .group(NAME)
+                    .loseAnswer();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.text.Shown;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -80,7 +81,10 @@ public final class ProgramOptions {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((problem, commandLine, parsed) -> {
                     String message = problem.getMessage();
-                    commandLine.getErr().println("error " + (message == null || message.isBlank() ? problem : message));
+                    commandLine
+                            .getErr()
+                            .println("error "
+                                    + Shown.text(message == null || message.isBlank() ? problem.toString() : message));
                     return CommandLine.ExitCode.SOFTWARE;
                 });
     }

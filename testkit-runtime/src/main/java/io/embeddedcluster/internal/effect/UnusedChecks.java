@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.effect;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -19,9 +20,9 @@ public final class UnusedChecks {
     public Runnable add(String effects) {
         Unused call = new Unused(
                 Thread.currentThread(),
-                new AssertionError(
-                        "check() of the effects " + effects + " has checked nothing (expected: a call such as"
-                                + " check().happenedOnceFor(topic), atLeastOnce(topic) or inOrderPerKey(topic))"));
+                new AssertionError("check() of the effects " + Shown.line(effects)
+                        + " has checked nothing (expected: a call such as"
+                        + " check().happenedOnceFor(topic), atLeastOnce(topic) or inOrderPerKey(topic))"));
         unused.add(call);
         return () -> unused.remove(call);
     }

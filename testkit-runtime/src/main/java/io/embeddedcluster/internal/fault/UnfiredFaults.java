@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -120,6 +121,7 @@ public final class UnfiredFaults {
         }
         return chosen.stream()
                 .flatMap(entry -> entry.complaint().get().stream())
+                .map(Shown::text)
                 .distinct()
                 .toList();
     }
@@ -127,7 +129,7 @@ public final class UnfiredFaults {
     /** Prints a line about a fault that has fired, but has tested nothing. Many tests have no logger. */
     public synchronized void printNow(String line) {
         if (!isSilent) {
-            System.err.println(line);
+            System.err.println(Shown.line(line));
         }
     }
 }

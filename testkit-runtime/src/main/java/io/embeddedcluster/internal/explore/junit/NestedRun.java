@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.junit.StoredResource;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.AutoDetection;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,8 @@ final class NestedRun {
     /** {@return the report of the bug that this run has confirmed} */
     Optional<AssertionError> find() {
         return ofRun.filter(failure -> run.outcome().isReported())
-                .map(failure -> failure instanceof AssertionError report ? report : new AssertionError(failure));
+                .map(failure ->
+                        failure instanceof AssertionError report ? report : new AssertionError(Shown.failure(failure)));
     }
 
     /** {@return a failure that the run has not judged} */

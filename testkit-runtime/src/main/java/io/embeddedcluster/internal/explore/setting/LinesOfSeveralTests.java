@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.setting;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ public final class LinesOfSeveralTests {
     public synchronized List<String> takeRemarks() {
         List<String> remarks = matches.entrySet().stream()
                 .filter(line -> !line.getValue())
-                .map(line -> line.getKey() + " matches no case of the tests that this JVM has explored.")
+                .map(line -> Shown.line(line.getKey()) + " matches no case of the tests that this JVM has explored.")
                 .toList();
         matches.clear();
         return remarks;
