@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import party.iroiro.luajava.Lua;
 import party.iroiro.luajava.lua51.Lua51;
 import party.iroiro.luajava.lua51.Lua51Natives;
 
@@ -31,8 +30,8 @@ public final class NativeLua {
         newInterpreter().close();
     }
 
-    /** {@return an interpreter without libraries} */
-    public static Lua newInterpreter() {
+    /** {@return an interpreter without libraries} With its interface as the type, the JVM could not verify this class without LuaJava. */
+    public static Lua51 newInterpreter() {
         try {
             loadFromCache();
         } catch (IOException | ReflectiveOperationException | ClassCastException | UnsatisfiedLinkError misfit) {
