@@ -4,7 +4,6 @@ import io.embeddedcluster.Cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,7 +17,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  */
 record ClientOverrides(ApplicationLogin login, Supplier<Cluster> kafka) implements BeanPostProcessor {
 
-    private static final List<String> CLIENTS = List.of("producer.", "consumer.", "admin.", "streams.");
+    private static final List<String> CLIENTS = List.of("", "producer.", "consumer.", "admin.", "streams.");
     private static final List<String> OF_TRUST =
             List.of("trustStoreCertificates", "trustStoreLocation", "trustStorePassword", "trustStoreType");
     private static final List<String> OF_KEY = List.of(
@@ -33,31 +32,19 @@ record ClientOverrides(ApplicationLogin login, Supplier<Cluster> kafka) implemen
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean.getClass().getName().matches("org\\.springframework\\.boot\\..*\\.KafkaProperties")) {
             BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(bean);
-            replace(properties, "", login.isKept(login::own));
-            CLIENTS.forEach(client -> replaceOfOne(properties, client));
+            CLIENTS.forEach(client -> replace(properties, client));
         }
         return bean;
     }
 
-    private void replaceOfOne(BeanWrapper properties, String client) {
-        Map<String, String> own = settings(properties, client);
-        boolean isLoginKept =
-                login.isKept(name -> Optional.ofNullable(own.get(name)).or(() -> login.own(name)));
-        replace(properties, client, isLoginKept);
-        if (isLoginKept) {
-            login.own(ApplicationLogin.MECHANISM)
-                    .ifPresent(mechanism -> own.putIfAbsent(ApplicationLogin.MECHANISM, mechanism));
-        }
-    }
-
-    private void replace(BeanWrapper properties, String client, boolean isLoginKept) {
+    private void replace(BeanWrapper properties, String client) {
         Stream.concat(OF_TRUST.stream(), login.isAlwaysKept() ? Stream.empty() : OF_KEY.stream())
                 .forEach(name -> properties.setPropertyValue(client + "ssl." + name, null));
         Map<String, String> own = settings(properties, client);
-        own.keySet().removeIf(name -> login.replaces(name, isLoginKept));
+        own.keySet().removeIf(login::replaces);
         Properties ofCluster = kafka.get().clientProperties();
         login.access().settingNames().stream()
-                .filter(name -> login.replaces(name, isLoginKept) && ofCluster.containsKey(name))
+                .filter(name -> login.replaces(name) && ofCluster.containsKey(name))
                 .forEach(name -> own.put(name, ofCluster.getProperty(name)));
     }
 

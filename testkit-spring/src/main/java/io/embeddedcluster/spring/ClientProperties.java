@@ -31,7 +31,7 @@ final class ClientProperties extends EnumerablePropertySource<Supplier<Cluster>>
 
     @Override
     public @Nullable Object getProperty(String name) {
-        return names.contains(name) && login.replaces(name.substring(PREFIX.length()), login.isKept(login::own))
+        return names.contains(name) && login.replaces(name.substring(PREFIX.length()))
                 ? getSource().get().clientProperties().getProperty(name.substring(PREFIX.length()))
                 : null;
     }

@@ -32,15 +32,13 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
             AddressProperties properties = AddressProperties.addTo(context, this);
             setAddresses(properties, () -> kafka.get().bootstrapServers());
             if (plan.registry().isWanted()) {
-                setRegistry(properties, Registry.URL, kafka);
-                if (plan.registry().hasUsers()) {
-                    Registry.LOGIN_KEYS.forEach(key -> setRegistry(properties, key, kafka));
-                }
+                setRegistry(properties, kafka);
             }
         }
         if (!plan.access().isOpen()) {
             ConfigurableEnvironment environment = context.getEnvironment();
             ApplicationLogin login = new ApplicationLogin(environment, plan.access());
+            login.requireOneCertificate();
             environment.getPropertySources().addFirst(new ClientProperties(login, kafka));
             environment.getPropertySources().addFirst(new SecuredConnection(login, kafka));
             context.getBeanFactory().addBeanPostProcessor(new ClientOverrides(login, kafka));
@@ -62,7 +60,8 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
                 .replace("spring.cloud.stream.kafka.streams.binder.brokers", servers);
     }
 
-    private static void setRegistry(AddressProperties properties, String key, Supplier<Cluster> kafka) {
+    private static void setRegistry(AddressProperties properties, Supplier<Cluster> kafka) {
+        String key = Registry.URL;
         Supplier<String> value = () -> kafka.get().clientProperties().getProperty(key);
         for (String client : List.of("", "producer.", "consumer.", "streams.")) {
             properties.set("spring.kafka." + client + "properties." + key, value);

@@ -33,6 +33,8 @@ record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitClus
         implements BeanPostProcessor {
     static final String ADDRESSES = "spring.rabbitmq.addresses";
 
+    private static final String GUEST = "guest";
+
     private static final Optional<Class<?>> DETAILS = ClusterBeans.firstType(
             "org.springframework.boot.rabbitmq.autoconfigure.RabbitConnectionDetails",
             "org.springframework.boot.amqp.autoconfigure.RabbitConnectionDetails",
@@ -62,19 +64,30 @@ record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitClus
         return bean;
     }
 
-    /** The application keeps what the definitions know, so that a wrong password or a missing permission fails the test. */
+    /** If the test declares users or virtual hosts, the application keeps its own, so that a mistake in its login fails the test. */
     private static void replaceLogin(BeanWrapper properties, RabbitCluster rabbit) {
         Object own = properties.getWrappedInstance();
         Object user = call(own, "determineUsername");
+        Object password = call(own, "determinePassword");
         Object virtualHost = Objects.requireNonNullElse(call(own, "determineVirtualHost"), "/");
-        boolean keepsUser = !rabbit.user().equals(user) && isDefined(rabbit, "users", user);
-        properties.setPropertyValue("password", keepsUser ? call(own, "determinePassword") : rabbit.password());
-        properties.setPropertyValue("username", keepsUser ? user : rabbit.user());
-        properties.setPropertyValue(
-                "virtualHost", isDefined(rabbit, "vhosts", virtualHost) ? virtualHost : rabbit.virtualHost());
+        List<String> users = defined(rabbit, "users");
+        boolean hasGuest = rabbit.user().equals(GUEST) && rabbit.password().equals(GUEST);
+        if (hasGuest && users.isEmpty()) {
+            user = GUEST;
+            password = GUEST;
+        } else if (hasGuest && GUEST.equals(user) && !users.contains(GUEST)) {
+            // A real node that starts with definitions has no guest. Our nodes keep this user for the clients of the
+            // test.
+            password = "";
+        }
+        properties.setPropertyValue("username", user);
+        properties.setPropertyValue("password", password);
+        boolean hasVirtualHosts =
+                !rabbit.virtualHost().equals("/") || !defined(rabbit, "vhosts").isEmpty();
+        properties.setPropertyValue("virtualHost", hasVirtualHosts ? virtualHost : "/");
     }
 
-    private static boolean isDefined(RabbitCluster rabbit, String list, @Nullable Object name) {
+    private static List<String> defined(RabbitCluster rabbit, String list) {
         return ((RabbitEngine) ClusterParts.of(rabbit).engine())
                         .plan()
                         .definitions()
@@ -83,10 +96,8 @@ record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitClus
                         .filter(JsonElement::isJsonArray)
                         .stream()
                         .flatMap(array -> array.getAsJsonArray().asList().stream())
-                        .anyMatch(entry -> entry.getAsJsonObject()
-                                .get("name")
-                                .getAsString()
-                                .equals(name));
+                        .map(entry -> entry.getAsJsonObject().get("name").getAsString())
+                        .toList();
     }
 
     private static void replaceTls(BeanWrapper properties, Optional<TrustedCertificate> trusted) {

@@ -1,16 +1,16 @@
 package io.embeddedcluster.spring;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.RedisCluster;
-import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.springframework.boot.ssl.SslBundle;
@@ -49,7 +49,9 @@ record RedisConnection<T>(Class<T> type) {
                                 .stream().map(this::node).toList()));
         if (!redis.sentinels().isEmpty()) {
             addresses.put("getMaster", redis.sentinelMasterName());
-            redis.sentinelPassword().ifPresent(password -> addresses.put("getPassword", password));
+            redis.sentinelPassword()
+                    .map(needed -> application.getProperty(PREFIX + "sentinel.password"))
+                    .ifPresent(password -> addresses.put("getPassword", password));
         }
         Map<String, Object> details = login(redis, application);
         details.put("get" + kind, answering(nested(kind), addresses));
@@ -60,17 +62,21 @@ record RedisConnection<T>(Class<T> type) {
         return answering(type, details);
     }
 
-    /** The application keeps a user that the test has declared, so that a wrong password or a missing right fails the test. */
+    /** If the servers need a login, the application keeps its own, so that a mistake in this login fails the test. */
     private static Map<String, Object> login(RedisCluster redis, Environment application) {
-        String own = application.getProperty(PREFIX + "username", "");
-        if (((ServersEngine) ClusterParts.of(redis).engine())
-                .plan().logins().stream().anyMatch(login -> login.user().equals(own))) {
-            return new HashMap<>(
-                    Map.of("getUsername", own, "getPassword", application.getProperty(PREFIX + "password", "")));
-        }
         Map<String, Object> login = new HashMap<>();
-        redis.user().ifPresent(user -> login.put("getUsername", user));
-        redis.password().ifPresent(password -> login.put("getPassword", password));
+        if (redis.password().isPresent()) {
+            // Spring Boot prefers the URL, in which a single word is the password.
+            Optional<String[]> ofUrl = Optional.ofNullable(application.getProperty(PREFIX + "url"))
+                    .map(url ->
+                            Objects.toString(URI.create(url).getUserInfo(), "").split(":", 2));
+            String user = ofUrl.map(parts -> parts.length > 1 ? parts[0] : "")
+                    .orElseGet(() -> application.getProperty(PREFIX + "username", ""));
+            String password = ofUrl.map(parts -> parts[parts.length - 1])
+                    .orElseGet(() -> application.getProperty(PREFIX + "password", ""));
+            login.putAll(Map.of("getUsername", user, "getPassword", password));
+            login.values().removeIf(""::equals);
+        }
         return login;
     }
 

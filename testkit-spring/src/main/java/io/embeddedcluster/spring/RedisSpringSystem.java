@@ -7,7 +7,6 @@ import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.spring.internal.bean.SpringSystem;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -25,7 +24,12 @@ enum RedisSpringSystem implements SpringSystem<RedisCluster> {
         for (String prefix : List.of("spring.data.redis.", "spring.redis.")) {
             properties
                     .setHostAndPort(prefix, () -> redis.get().node(1))
-                    .replace(prefix + "url", () -> url(redis.get()))
+                    .replace(
+                            prefix + "url",
+                            () -> url(
+                                    redis.get(),
+                                    ClusterBeans.ownProperty(context.getEnvironment(), prefix + "url")
+                                            .orElse("")))
                     .replace(prefix + "cluster.nodes", () -> redis.get().addresses())
                     .replace(prefix + "sentinel.nodes", () -> sentinels(redis.get()));
         }
@@ -36,17 +40,7 @@ enum RedisSpringSystem implements SpringSystem<RedisCluster> {
 
     /** Spring Boot 3.0 has no connection details. */
     private static void setConnection(AddressProperties properties, Supplier<RedisCluster> redis) {
-        Map.of(
-                        "username",
-                        "redis.user",
-                        "password",
-                        "redis.password",
-                        "sentinel.nodes",
-                        "redis.sentinels",
-                        "sentinel.master",
-                        "redis.sentinel.master",
-                        "sentinel.password",
-                        "redis.sentinel.password")
+        Map.of("sentinel.nodes", "redis.sentinels", "sentinel.master", "redis.sentinel.master")
                 .forEach((name, key) -> properties.setIfAbsent(
                         "spring.data.redis." + name, () -> direct(redis.get()).get(key)));
         properties.setIfAbsent("spring.data.redis.ssl", () -> refuseTls(redis.get()));
@@ -66,8 +60,14 @@ enum RedisSpringSystem implements SpringSystem<RedisCluster> {
         return ClusterParts.of(redis).addresses().directProperties(redis);
     }
 
-    private static String url(RedisCluster redis) {
-        return Objects.requireNonNull(direct(redis).get("redis.url"));
+    /** If the servers need a login, the application keeps the login of its own URL. */
+    private static String url(RedisCluster redis, String own) {
+        String login = redis.password().isPresent() && own.contains("@")
+                ? own.substring(own.indexOf("//") + 2, own.lastIndexOf('@') + 1)
+                : "";
+        return (redis.trustedCertificate().isPresent() ? "rediss://" : "redis://")
+                + login
+                + redis.node(1).address();
     }
 
     /** Without sentinels, a client gets an error from the servers of the test, and does not reach the application's own sentinels. */

@@ -86,9 +86,9 @@ class OwnLoginTest {
                 "spring.kafka.producer.ssl.trust-store-location=file:/of/production.jks",
                 "spring.kafka.producer.properties.ssl.truststore.certificates=-----BEGIN CERTIFICATE-----",
                 "spring.kafka.producer.properties.sasl.mechanism=SCRAM-SHA-512",
-                "spring.kafka.producer.properties." + SCRAM + "username=production password=unknown;"
+                "spring.kafka.producer.properties." + SCRAM + "username=billing password=secret;"
             })
-    class TheSettingsOfProduction extends Secured {
+    class TheCertificatesOfProduction extends Secured {
 
         @Test
         void areReplaced() {
@@ -100,17 +100,43 @@ class OwnLoginTest {
     @SpringBootTest(
             classes = Billing.class,
             properties = {
-                "testkit.kafka.keep-login=true",
-                "spring.kafka.security.protocol=SASL_SSL",
-                "spring.kafka.ssl.trust-store-location=file:/of/production.jks",
                 "spring.kafka.properties.sasl.mechanism=PLAIN",
                 "spring.kafka.properties." + PLAIN + "username=biling password=secret;"
             })
-    class AMisspelledUserThatIsKept extends Secured {
+    class AMisspelledUser extends Secured {
 
         @Test
         void isRefused() {
             assertThat(failureOfSend()).hasRootCauseInstanceOf(SaslAuthenticationException.class);
+        }
+    }
+
+    @Nested
+    @SpringBootTest(classes = Billing.class)
+    class AnApplicationWithoutALogin extends Secured {
+
+        @Test
+        void cannotConnect() {
+            assertThat(failureOfSend()).hasStackTraceContaining("JAAS");
+        }
+    }
+
+    @Nested
+    @SpringBootTest(
+            classes = Billing.class,
+            properties = {
+                "testkit.kafka.keep-login=true",
+                "spring.kafka.security.protocol=SASL_PLAINTEXT",
+                "spring.kafka.ssl.trust-store-location=file:/of/production.jks",
+                "spring.kafka.properties.sasl.mechanism=PLAIN",
+                "spring.kafka.properties." + PLAIN + "username=billing password=secret;"
+            })
+    class AKeptProtocol extends Secured {
+
+        @Test
+        void isNotReplaced() {
+            assertThat(template.getProducerFactory().getConfigurationProperties())
+                    .containsEntry("security.protocol", "SASL_PLAINTEXT");
         }
     }
 }

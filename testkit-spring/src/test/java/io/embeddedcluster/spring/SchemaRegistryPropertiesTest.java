@@ -30,14 +30,14 @@ class SchemaRegistryPropertiesTest {
     private Environment properties;
 
     @Test
-    void eachKindOfClientGetsTheAddressAndTheLogin(Cluster cluster) {
+    void eachKindOfClientGetsTheAddressButNoLogin(Cluster cluster) {
         for (String map : List.of("spring.kafka.properties", "spring.kafka.consumer.properties")) {
             assertThat(Binder.get(properties)
                             .bind(map, Bindable.mapOf(String.class, String.class))
                             .get())
                     .containsEntry(
                             "schema.registry.url", cluster.schemaRegistry().url())
-                    .containsEntry("basic.auth.user.info", "shop:secret");
+                    .doesNotContainKey("basic.auth.user.info");
         }
         assertThat(Stream.of("shop.registry", "spring.cloud.stream.kafka.binder.configuration.schema.registry.url")
                         .map(properties::getProperty))

@@ -4,18 +4,14 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
-import io.embeddedcluster.junit5.User;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 
-/** An application uses TLS and logs in, and has no property for it. */
+/** An application uses TLS and logs in, and has no property for it. The test declares no user. */
 @SpringBootTest(classes = Shop.class)
-@EmbeddedCluster(
-        topics = @Topic(name = "orders"),
-        security = SecurityProtocol.SASL_SSL,
-        users = @User(name = "shop", password = "secret"))
+@EmbeddedCluster(topics = @Topic(name = "orders"), security = SecurityProtocol.SASL_SSL)
 @Tag("versions")
 class SecuredShopTest {
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.amqp.AmqpAuthenticationException;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -64,12 +65,42 @@ class SpringRabbitTest {
     @Nested
     @SpringBootTest(classes = Orders.class)
     @EmbeddedRabbit(
-            queues = @RabbitQueue(name = "orders"),
-            config = {"default_user=shop", "default_pass=secret", "default_vhost=sales"})
-    class WithoutProperties {
+            nodes = 1,
+            config = {"default_user=shop", "default_pass=secret"})
+    class WithoutTheDeclaredUser {
 
         @Test
-        void applicationGetsTheUserAndTheVirtualHost(
+        void applicationIsRefused(@Autowired RabbitTemplate template) {
+            assertThatThrownBy(() -> template.receive("orders")).isInstanceOf(AmqpAuthenticationException.class);
+        }
+    }
+
+    @Nested
+    @SpringBootTest(classes = Orders.class)
+    @EmbeddedRabbit(nodes = 1, definitions = "definitions.json")
+    class WithoutAUserOfTheDefinitions {
+
+        @Test
+        void applicationIsRefused(@Autowired RabbitTemplate template) {
+            assertThatThrownBy(() -> template.receive("orders")).isInstanceOf(AmqpAuthenticationException.class);
+        }
+    }
+
+    @Nested
+    @SpringBootTest(
+            classes = Orders.class,
+            properties = {
+                "spring.rabbitmq.username=shop",
+                "spring.rabbitmq.password=secret",
+                "spring.rabbitmq.virtual-host=sales"
+            })
+    @EmbeddedRabbit(
+            queues = @RabbitQueue(name = "orders"),
+            config = {"default_user=shop", "default_pass=secret", "default_vhost=sales"})
+    class WithTheDeclaredUser {
+
+        @Test
+        void applicationLogsInToItsVirtualHost(
                 RabbitCluster rabbit, @Autowired RabbitTemplate template, @Autowired RabbitCluster bean) {
             assertSends(template, rabbit, "sales");
             assertThat(bean).isSameAs(rabbit);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
@@ -101,7 +102,31 @@ class SpringRedisTest {
     }
 
     @Nested
+    @SpringBootTest(classes = Carts.class, properties = "spring.data.redis.url=redis://shpo:secret@production.invalid")
+    @EmbeddedRedis(cluster = false, users = @RedisUser(name = "shop", password = "secret"))
+    class WithAMisspelledUser {
+        @Test
+        void applicationIsRefused(
+                RedisCluster redis,
+                @Autowired StringRedisTemplate carts,
+                @Value("${spring.data.redis.url}") String url) {
+            assertThatThrownBy(() -> carts.hasKey("cart:1")).hasStackTraceContaining("WRONGPASS");
+            assertThat(url).isEqualTo("redis://shpo:secret@" + redis.node(1).address());
+        }
+    }
+
+    @Nested
     @SpringBootTest(classes = Carts.class)
+    @EmbeddedRedis(cluster = false, config = "requirepass=secret")
+    class WithoutThePassword {
+        @Test
+        void applicationIsRefused(@Autowired StringRedisTemplate carts) {
+            assertThatThrownBy(() -> carts.hasKey("cart:1")).hasStackTraceContaining("NOAUTH");
+        }
+    }
+
+    @Nested
+    @SpringBootTest(classes = Carts.class, properties = "spring.data.redis.password=secret")
     @EmbeddedRedis(cluster = false, config = "requirepass=secret")
     class OfOneServer {
 

@@ -95,6 +95,11 @@ public record ClientAccess(
         return new ClientAccess(listener, others, users, acls, hasCertificates);
     }
 
+    /** {@return whether the test has chosen the users} */
+    public boolean hasDeclaredUsers() {
+        return !users.isEmpty() && !users.equals(ONLY_USER);
+    }
+
     /** {@return whether clients must log in} */
     public boolean needsLogin() {
         return needsLogin(protocol);

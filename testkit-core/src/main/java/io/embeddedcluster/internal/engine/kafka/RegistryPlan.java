@@ -21,9 +21,4 @@ public record RegistryPlan(boolean isWanted, Map<String, String> config) {
     public RegistryPlan {
         config = Collections.unmodifiableMap(new LinkedHashMap<>(config));
     }
-
-    /** {@return whether clients must log in} */
-    public boolean hasUsers() {
-        return !config.getOrDefault(USERS, "").isBlank();
-    }
 }
