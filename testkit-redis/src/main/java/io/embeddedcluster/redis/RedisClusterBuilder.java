@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.redis.internal.command.AnnouncedAddress;
 import io.embeddedcluster.redis.internal.command.HostNames;
+import io.embeddedcluster.redis.internal.command.RedisRelease;
 import io.embeddedcluster.redis.internal.command.RenamedCommands;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.engine.Login;
@@ -144,6 +145,19 @@ public final class RedisClusterBuilder {
         return this;
     }
 
+    /**
+     * Lets the servers look like another release than Redis 7.4. They name its version, and refuse the commands and options of later releases.
+     * No server has a command that is newer than Redis 7.4. {@link #start()} refuses this setting beside real servers, sentinels or users.
+     *
+     * @param version of Redis from 5.0 on, as in {@code 6.2}, or of Valkey, as in {@code valkey-8.1}
+     * @throws IllegalArgumentException if the testkit does not know the release
+     */
+    public RedisClusterBuilder redisVersion(String version) {
+        new Settings(Map.of(RedisRelease.SETTING, version)); // refuses a wrong value
+        config.put(RedisRelease.SETTING, version);
+        return this;
+    }
+
     /** Sets when the servers sync their append-only files; {@link AppendFsync#EVERYSEC} by default. */
     public RedisClusterBuilder appendFsync(AppendFsync when) {
         return config("appendfsync", when.name().toLowerCase(Locale.ROOT));
@@ -228,6 +242,10 @@ public final class RedisClusterBuilder {
                         throw new IllegalArgumentException(
                                 "config: " + name + " (expected: a cluster of one node, with the engine embedded)");
                     });
+        }
+        if (config.containsKey(RedisRelease.SETTING) && (isReal || sentinelCount > 0 || !logins.isEmpty())) {
+            throw new IllegalArgumentException("redisVersion: " + config.get(RedisRelease.SETTING)
+                    + " (expected: the engine embedded, without sentinels and users)");
         }
         if (isReal) {
             return RunningClusters.add(startRealServers(isRecorded));

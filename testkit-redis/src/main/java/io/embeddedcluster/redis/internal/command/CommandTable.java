@@ -25,6 +25,7 @@ public final class CommandTable {
     private final List<Group> laterGroups = new ArrayList<>();
     private Optional<Set<String>> served = Optional.empty();
     private RenamedCommands renamed = new RenamedCommands(Map.of());
+    private RedisRelease release = new RedisRelease(RedisRelease.DEFAULT);
 
     /** The commands without subcommands that requests have named, as the requests spell them. */
     private final Map<Bytes, Entry> bySpelling = new LinkedHashMap<>();
@@ -80,8 +81,22 @@ public final class CommandTable {
         served = Optional.of(names);
     }
 
-    public void rename(RenamedCommands names) {
-        renamed = names;
+    /** Sets which commands clients and scripts see, and under which names. */
+    public void showAs(Settings settings) {
+        renamed = settings.renamedCommands();
+        release = settings.release();
+    }
+
+    /** {@return the release for clients and scripts} All other methods also know the commands of later releases. */
+    public RedisRelease release() {
+        return release;
+    }
+
+    /** {@return the error for a request of a client or a script, if its command has lost this name or needs a later release} */
+    public Optional<CommandException> hidden(List<Bytes> request) {
+        return renamed.hides(request)
+                ? Optional.of(unknownCommand(request))
+                : release.refusal(renamed.original(request));
     }
 
     /** {@return the names for clients and scripts} All other methods take the original names. */
@@ -155,14 +170,21 @@ public final class CommandTable {
 
     private CommandException unknown(List<Bytes> request) {
         String name = request.get(0).text();
-        if (subcommands(name).isEmpty()) {
-            return unknownCommand(request);
-        }
-        if (request.size() == 1) {
+        boolean hasSubcommands = !subcommands(name).isEmpty();
+        if (hasSubcommands && request.size() == 1) {
             return wrongCount(name.toLowerCase(Locale.ROOT));
         }
-        return new CommandException("ERR unknown subcommand '"
-                + shortened(request.get(1).text()) + "'. Try " + name.toUpperCase(Locale.ROOT) + " HELP.");
+        CommandException error = hasSubcommands ? unknownSubcommand(request) : unknownCommand(request);
+        return release.hasNewerCommands()
+                ? new CommandException(error.getMessage() + " (the testkit has no command that is newer than Redis "
+                        + RedisRelease.DEFAULT + ")")
+                : error;
+    }
+
+    static CommandException unknownSubcommand(List<Bytes> request) {
+        return new CommandException(
+                "ERR unknown subcommand '" + shortened(request.get(1).text()) + "'. Try "
+                        + request.get(0).text().toUpperCase(Locale.ROOT) + " HELP.");
     }
 
     /** {@return the error for a request whose first word is no command} */

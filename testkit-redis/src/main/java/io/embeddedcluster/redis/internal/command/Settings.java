@@ -27,6 +27,7 @@ public final class Settings {
 
     private final List<Runnable> listeners = new ArrayList<>();
     private final RenamedCommands renamedCommands;
+    private final RedisRelease release;
 
     /**
      * Creates the configuration of a server that starts.
@@ -41,8 +42,10 @@ public final class Settings {
         addForMemory();
         addForTuning();
         renamedCommands = RenamedCommands.parse(given.getOrDefault(RenamedCommands.SETTING, ""));
+        release = new RedisRelease(given.getOrDefault(RedisRelease.SETTING, RedisRelease.DEFAULT));
         Map<String, String> ofParameters = new LinkedHashMap<>(given);
         ofParameters.remove(RenamedCommands.SETTING);
+        ofParameters.remove(RedisRelease.SETTING);
         ofParameters.forEach((name, value) -> {
             Parameter parameter = find(name).orElseThrow(() -> new IllegalArgumentException("no parameter " + name));
             String problem = parameter.problemOf(value);
@@ -167,6 +170,11 @@ public final class Settings {
     /** {@return the effect of {@code rename-command}} It is no parameter, so {@code CONFIG} neither shows nor changes it. */
     public RenamedCommands renamedCommands() {
         return renamedCommands;
+    }
+
+    /** {@return the release that clients see} */
+    public RedisRelease release() {
+        return release;
     }
 
     private void add(String name, String value, Kind kind) {

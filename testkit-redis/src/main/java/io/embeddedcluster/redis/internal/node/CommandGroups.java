@@ -76,7 +76,12 @@ record CommandGroups(Host host, NodeSetup setup, RedisServer server, CommandTabl
     private void addForConnections() {
         new ConnectionCommands(server.databases.size(), server.users, server.subscriptions, server::forgetSession)
                 .addTo(commands);
-        new HelloCommand(server.users, server.mode(), server.copies().replication()::isReplica).addTo(commands);
+        new HelloCommand(
+                        server.users,
+                        commands.release(),
+                        server.mode(),
+                        server.copies().replication()::isReplica)
+                .addTo(commands);
     }
 
     private void addForScripts() {

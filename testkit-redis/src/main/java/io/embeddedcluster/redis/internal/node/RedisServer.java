@@ -103,7 +103,7 @@ final class RedisServer {
         sentinel = setup.sentinel()
                 .map(seat -> new Sentinel(host, seat, setup.directory(), setup.ledger(), subscriptions));
         sentinel.ifPresent(own -> new SentinelCommands(own).addTo(commands));
-        commands.rename(settings.renamedCommands());
+        commands.showAs(settings);
         admission = new Admission(this);
         new CommandGroups(host, setup, this, commands).addLater();
     }
@@ -154,10 +154,11 @@ final class RedisServer {
         }
     }
 
-    /** Runs a request of a client, which must use the new name of a renamed command. */
+    /** Runs a request of a client, which must use the new name of a renamed command, and nothing of a later release. */
     void executeRenamed(ClientState client, List<Bytes> request, Consumer<Reply> answer) {
-        if (commands.renamed().hides(request)) {
-            Reply error = CommandTable.unknownCommand(request).reply();
+        Optional<Reply> hidden = commands.hidden(request).map(refusal -> refusal.reply());
+        if (hidden.isPresent()) {
+            Reply error = hidden.get();
             statistics.rejected(Optional.empty(), (Reply.Failure) error);
             admission.refused(client, request);
             answer.accept(error);

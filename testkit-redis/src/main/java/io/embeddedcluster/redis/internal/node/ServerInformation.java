@@ -5,7 +5,6 @@ import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
-import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.replication.ReplicationFields;
 import io.embeddedcluster.redis.internal.sentinel.Sentinel;
@@ -51,14 +50,13 @@ record ServerInformation(Host host, Settings settings, RedisServer server, long 
 
     private Map<String, ?> process(String runId) {
         long uptimeSeconds = (host.clock().wallMillis() - startMillis) / 1000;
-        return Information.fields(
-                "redis_version",
-                ServerCommands.VERSION,
+        Map<String, Object> fields = new LinkedHashMap<>(settings.release().versionFields());
+        fields.putAll(Information.fields(
                 "redis_git_sha1",
                 "00000000",
                 "redis_git_dirty",
                 0,
-                "redis_mode",
+                settings.release().modeField(),
                 server.mode(),
                 "os",
                 "JVM",
@@ -77,7 +75,8 @@ record ServerInformation(Host host, Settings settings, RedisServer server, long 
                 "hz",
                 settings.text("hz"),
                 "configured_hz",
-                settings.text("hz"));
+                settings.text("hz")));
+        return fields;
     }
 
     private Map<String, ?> clients() {

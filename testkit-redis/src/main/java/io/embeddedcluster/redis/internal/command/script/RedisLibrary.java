@@ -3,7 +3,6 @@ package io.embeddedcluster.redis.internal.command.script;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
-import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
@@ -88,9 +87,9 @@ final class RedisLibrary {
         redis.set("REPL_SLAVE", 2.0);
         redis.set("REPL_REPLICA", 2.0);
         redis.set("REPL_ALL", (double) REPLICATE_ALL);
-        redis.set("REDIS_VERSION", Bytes.of(ServerCommands.VERSION));
+        redis.set("REDIS_VERSION", Bytes.of(commands.release().redisVersion()));
         int number = 0;
-        for (String part : ServerCommands.VERSION.split("\\.", -1)) {
+        for (String part : commands.release().redisVersion().split("\\.", -1)) {
             number = number << 8 | Integer.parseInt(part);
         }
         redis.set("REDIS_VERSION_NUM", (double) number);
@@ -124,7 +123,7 @@ final class RedisLibrary {
     }
 
     private List<Bytes> original(List<Bytes> request, String errorIfHidden) {
-        if (commands.renamed().hides(request)) {
+        if (commands.hidden(request).isPresent()) {
             throw new CommandException(errorIfHidden);
         }
         return commands.renamed().original(request);

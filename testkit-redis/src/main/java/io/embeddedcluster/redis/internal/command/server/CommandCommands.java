@@ -84,7 +84,8 @@ public final class CommandCommands {
     private Stream<CommandSpec> enabled() {
         return table.all().stream()
                 .map(CommandTable.Entry::spec)
-                .filter(command -> !table.renamed().nameOf(firstWord(command)).isEmpty());
+                .filter(command -> !table.renamed().nameOf(firstWord(command)).isEmpty()
+                        && !table.release().lacks(command.name()));
     }
 
     private static String firstWord(CommandSpec command) {
@@ -108,7 +109,7 @@ public final class CommandCommands {
     private Reply describe(String name) {
         Collection<CommandTable.Entry> subcommands = table.subcommands(name);
         Optional<CommandSpec> own = table.find(name).map(CommandTable.Entry::spec);
-        if (own.isEmpty() && subcommands.isEmpty()) {
+        if ((own.isEmpty() && subcommands.isEmpty()) || table.release().lacks(name)) {
             return Reply.NULL;
         }
         CommandSpec spec = own.orElseGet(() -> CommandSpec.keyless(name, -2));
@@ -129,6 +130,7 @@ public final class CommandCommands {
                 Reply.array(),
                 Reply.of(subcommands.stream()
                         .map(entry -> describe(entry.spec().name()))
+                        .filter(known -> !known.equals(Reply.NULL))
                         .toList()));
     }
 

@@ -14,9 +14,6 @@ import java.util.stream.Collectors;
 /** The commands about the server as a whole. */
 public final class ServerCommands {
 
-    /** The version that the server claims to be. */
-    public static final String VERSION = "7.4.0";
-
     private final List<Keyspace> databases;
     private final Information information;
 

@@ -4,8 +4,8 @@ import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
+import io.embeddedcluster.redis.internal.command.RedisRelease;
 import io.embeddedcluster.redis.internal.command.acl.Users;
-import io.embeddedcluster.redis.internal.command.server.ServerCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Numbers;
@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class HelloCommand {
 
     private final Users users;
+    private final RedisRelease release;
     private final String mode;
     private final BooleanSupplier isReplica;
 
@@ -28,8 +29,9 @@ public final class HelloCommand {
      * @param mode {@code standalone}, {@code cluster} or {@code sentinel}
      * @param isReplica returns whether the server follows a master now
      */
-    public HelloCommand(Users users, String mode, BooleanSupplier isReplica) {
+    public HelloCommand(Users users, RedisRelease release, String mode, BooleanSupplier isReplica) {
         this.users = users;
+        this.release = release;
         this.mode = mode;
         this.isReplica = isReplica;
     }
@@ -82,8 +84,8 @@ public final class HelloCommand {
         }
         client.setProtocolVersion(version);
         List<Reply> facts = new ArrayList<>();
-        add(facts, "server", Reply.of("redis"));
-        add(facts, "version", Reply.of(ServerCommands.VERSION));
+        add(facts, "server", Reply.of(release.serverName()));
+        add(facts, "version", Reply.of(release.version()));
         add(facts, "proto", Reply.of(version));
         add(facts, "id", Reply.of(client.id()));
         add(facts, "mode", Reply.of(mode));
