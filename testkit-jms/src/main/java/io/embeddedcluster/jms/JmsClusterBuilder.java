@@ -20,6 +20,7 @@ public final class JmsClusterBuilder {
     private final Set<String> queues = new LinkedHashSet<>();
     private final Set<String> topics = new LinkedHashSet<>();
     private final Map<String, String> config = new LinkedHashMap<>();
+    private final Map<String, String> logins = new LinkedHashMap<>();
     private JmsBroker broker = JmsBroker.ARTEMIS;
     private int nodeCount = 1;
     private int port;
@@ -66,6 +67,12 @@ public final class JmsClusterBuilder {
                     kind + ": \"" + name + "\" (expected: one name, without spaces and wildcards)");
         }
         return name;
+    }
+
+    /** Adds a user with all rights. The brokers then refuse each client that does not log in as such a user. By default, they accept each client. */
+    public JmsClusterBuilder login(String user, String password) {
+        logins.put(Objects.requireNonNull(user, "user"), Objects.requireNonNull(password, "password"));
+        return this;
     }
 
     /** Sets a config of all brokers, by the broker's own name for it. {@link #start()} refuses a name that the broker does not know. */
@@ -115,7 +122,7 @@ public final class JmsClusterBuilder {
         SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         ClusterPlan plan = new ClusterPlan(
-                broker == JmsBroker.ARTEMIS, nodeCount, List.copyOf(queues), List.copyOf(topics), config, port);
+                broker == JmsBroker.ARTEMIS, nodeCount, List.copyOf(queues), List.copyOf(topics), config, logins, port);
         JmsEngine engine = JmsEngine.start(plan, seed, defaultSettings);
         if (isRecorded) {
             engine.history().start();

@@ -50,7 +50,8 @@ public final class ArtemisBroker implements Broker {
     }
 
     private ArtemisServer newServer() throws Exception {
-        ArtemisServer created = new ArtemisServer(ArtemisConfiguration.of(spec, folder), listener);
+        ArtemisServer created =
+                new ArtemisServer(ArtemisConfiguration.of(spec, folder), new Logins(spec.logins()), listener);
         created.registerBrokerPlugin(freezer);
         created.registerIOCriticalErrorListener((reason, text, file) -> {
             // A stop interrupts the threads of a backup, and an interrupt closes their files.

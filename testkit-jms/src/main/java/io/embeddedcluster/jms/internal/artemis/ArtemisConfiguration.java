@@ -63,7 +63,7 @@ final class ArtemisConfiguration {
         configuration.setBrokerInstance(folder.toFile());
         configuration
                 .setName(spec.name())
-                .setSecurityEnabled(false)
+                .setSecurityEnabled(!spec.logins().isEmpty())
                 .setJMXManagementEnabled(false)
                 .setCriticalAnalyzer(false)
                 .setConfigurationFileRefreshPeriod(-1)

@@ -29,8 +29,8 @@ final class ArtemisServer extends ActiveMQServerImpl {
 
     private final StepPlugin steps;
 
-    ArtemisServer(Configuration configuration, BrokerListener listener) {
-        super(configuration);
+    ArtemisServer(Configuration configuration, Logins logins, BrokerListener listener) {
+        super(configuration, logins);
         steps = new StepPlugin(this, listener);
         registerBrokerPlugin(steps);
         registerActivateCallback(new ActivateCallback() {

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param queues the durable queues that exist before the broker serves
  * @param topics the topics that exist before the broker serves
  * @param settings the settings of the broker, by the library's own names; the adapter refuses a name that it does not know
+ * @param logins the password of each user; empty if the broker accepts each client
  * @param pair empty unless the broker replicates
  */
 public record BrokerSpec(
@@ -21,12 +22,14 @@ public record BrokerSpec(
         List<String> queues,
         List<String> topics,
         Map<String, String> settings,
+        Map<String, String> logins,
         Optional<Pair> pair) {
 
     /** Copies the collections. */
     public BrokerSpec {
         queues = List.copyOf(queues);
         topics = List.copyOf(topics);
+        logins = Map.copyOf(logins);
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
     }
 

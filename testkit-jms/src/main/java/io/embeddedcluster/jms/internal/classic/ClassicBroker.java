@@ -31,6 +31,7 @@ import org.apache.activemq.broker.region.policy.SharedDeadLetterStrategy;
 import org.apache.activemq.command.ActiveMQDestination;
 import org.apache.activemq.command.ActiveMQQueue;
 import org.apache.activemq.command.ActiveMQTopic;
+import org.apache.activemq.security.SimpleAuthenticationPlugin;
 import org.apache.activemq.transport.amqp.AmqpInactivityMonitor;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,17 @@ public final class ClassicBroker implements Broker {
                         spec.queues().stream().map(ActiveMQQueue::new),
                         spec.topics().stream().map(ActiveMQTopic::new))
                 .toArray(ActiveMQDestination[]::new));
-        service.setPlugins(new BrokerPlugin[] {next -> plugin = new ClassicPlugin(next, steps, isFrozen)});
+        BrokerPlugin own = next -> plugin = new ClassicPlugin(next, steps, isFrozen);
+        service.setPlugins(
+                spec.logins().isEmpty() ? new BrokerPlugin[] {own} : new BrokerPlugin[] {own, checking(spec.logins())});
+    }
+
+    private static BrokerPlugin checking(Map<String, String> logins) {
+        SimpleAuthenticationPlugin check = new SimpleAuthenticationPlugin();
+        // The library also looks up the missing user of an anonymous client.
+        check.setUserPasswords(new LinkedHashMap<>(logins));
+        check.setUserGroups(new LinkedHashMap<>());
+        return check;
     }
 
     private static PolicyEntry policy() {

@@ -85,6 +85,7 @@ final class BrokerNode implements NodeProgram, BrokerListener {
                                 seat.plan().queues(),
                                 seat.plan().topics(),
                                 seat.plan().config(),
+                                seat.plan().logins(),
                                 pair),
                         this);
     }

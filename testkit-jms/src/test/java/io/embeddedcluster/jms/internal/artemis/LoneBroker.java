@@ -47,7 +47,9 @@ final class LoneBroker implements BrokerListener, AutoCloseable {
 
     void start(Map<String, String> settings) throws Exception {
         port = new CompletableFuture<>();
-        broker.start(new BrokerSpec("broker-1", 1, List.of("orders"), List.of(), settings, Optional.empty()), this);
+        broker.start(
+                new BrokerSpec("broker-1", 1, List.of("orders"), List.of(), settings, Map.of(), Optional.empty()),
+                this);
         port.get(60, TimeUnit.SECONDS);
     }
 

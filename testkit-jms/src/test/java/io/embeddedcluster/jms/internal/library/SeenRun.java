@@ -22,7 +22,8 @@ public final class SeenRun implements BrokerListener {
     /** Starts a broker with the queue "orders". */
     public static SeenRun start(LibraryBroker broker, Map<String, String> settings) {
         SeenRun run = new SeenRun();
-        broker.start(new BrokerSpec("broker", 1, List.of("orders"), List.of(), settings, Optional.empty()), run);
+        broker.start(
+                new BrokerSpec("broker", 1, List.of("orders"), List.of(), settings, Map.of(), Optional.empty()), run);
         return run;
     }
 
