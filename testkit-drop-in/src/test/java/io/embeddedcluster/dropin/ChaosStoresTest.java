@@ -31,7 +31,7 @@ class ChaosStoresTest {
 
     @Container
     static final PostgreSQLContainer<?> POSTGRES =
-            new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+            new PostgreSQLContainer<>("postgres:14").withInitScript("shipments.sql");
 
     private static JdbcTemplate sql() {
         return new JdbcTemplate(new DriverManagerDataSource(POSTGRES.getJdbcUrl(), "test", "test"));

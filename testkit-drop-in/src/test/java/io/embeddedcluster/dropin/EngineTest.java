@@ -94,7 +94,7 @@ class EngineTest {
 
     @Test
     void postgresLosesTheAnswerOfACommit() {
-        try (PostgreSQLContainer<?> postgres = new PostgreSQLContainer<>("postgres:16")) {
+        try (PostgreSQLContainer<?> postgres = new PostgreSQLContainer<>("postgres:14")) {
             postgres.withInitScript("shipments.sql").start();
             JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(postgres.getJdbcUrl(), "test", "test"));
             Sql.linkOf(DropIn.world()).faults().commit().once().loseAnswer();

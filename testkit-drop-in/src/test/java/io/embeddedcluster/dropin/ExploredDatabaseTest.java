@@ -91,7 +91,7 @@ class ExploredDatabaseTest {
     static class DeclaredTestCase {
         @Container
         static final PostgreSQLContainer<?> POSTGRES =
-                new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+                new PostgreSQLContainer<>("postgres:14").withInitScript("shipments.sql");
 
         @ExploreTest(except = {"outage", "late", "then"})
         void test(World world) {
@@ -126,7 +126,7 @@ class ExploredDatabaseTest {
                     new StringSerializer())) {
                 shop.send(new ProducerRecord<>("orders", "coat"));
             }
-            try (HikariDataSource pool = Shipper.pool("jdbc:tc:postgresql:16:///url?TC_INITSCRIPT=shipments.sql")) {
+            try (HikariDataSource pool = Shipper.pool("jdbc:tc:postgresql:14:///url?TC_INITSCRIPT=shipments.sql")) {
                 pool.setMaximumPoolSize(1);
                 JdbcTemplate sql = new JdbcTemplate(pool);
                 sql.execute("select 1"); // starts the database before the wait
@@ -156,7 +156,7 @@ class ExploredDatabaseTest {
     static class OnlyDatabaseTestCase {
         @Container
         static final PostgreSQLContainer<?> POSTGRES =
-                new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+                new PostgreSQLContainer<>("postgres:14").withInitScript("shipments.sql");
 
         @Test
         void test() {
@@ -221,7 +221,7 @@ class ExploredDatabaseTest {
     }
 
     private static PostgreSQLContainer<?> started() {
-        PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16");
+        PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:14");
         container.withInitScript("shipments.sql").start();
         return container;
     }
@@ -238,7 +238,7 @@ class ExploredDatabaseTest {
     @TestPropertySource(properties = "insert=insert into shipments (item) select ? except select item from shipments")
     static class TwinTestCase extends Ordering {
         static final PostgreSQLContainer<?> POSTGRES =
-                new PostgreSQLContainer<>("postgres:16").withInitScript("shipments.sql");
+                new PostgreSQLContainer<>("postgres:14").withInitScript("shipments.sql");
 
         @DynamicPropertySource
         static void connect(DynamicPropertyRegistry properties) {

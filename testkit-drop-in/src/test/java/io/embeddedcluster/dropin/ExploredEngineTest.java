@@ -86,7 +86,7 @@ public class ExploredEngineTest {
     @Testcontainers
     @SpringBootTest(
             classes = Shipping.class,
-            properties = "spring.datasource.url=jdbc:tc:postgresql:16:///shop?TC_INITSCRIPT=tables.sql")
+            properties = "spring.datasource.url=jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=tables.sql")
     public static class ShippingTestCase {
         @Container
         static final KafkaContainer KAFKA = new KafkaContainer("apache/kafka:4.4.0").withNetwork(Network.SHARED);

@@ -228,7 +228,7 @@ class ForeignDatabaseTest {
     }
 
     static class BesideContainerTestCase extends StockTestCase {
-        static final PostgreSQLContainer<?> CONTAINER = new PostgreSQLContainer<>("postgres:16");
+        static final PostgreSQLContainer<?> CONTAINER = new PostgreSQLContainer<>("postgres:14");
 
         @DynamicPropertySource
         static void start(DynamicPropertyRegistry properties) {

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +29,17 @@ import org.testcontainers.redpanda.RedpandaContainer;
 @Tag("versions")
 @SuppressWarnings("deprecation") // Testcontainers has replaced some classes that projects still use.
 class KafkaContainersTest {
+
+    /** Kafka stands in for Redpanda. */
+    @BeforeAll
+    static void acceptOtherReleases() {
+        System.setProperty(ConfigurationParameters.DROP_IN_IGNORE, "version");
+    }
+
+    @AfterAll
+    static void refuseOtherReleases() {
+        System.clearProperty(ConfigurationParameters.DROP_IN_IGNORE);
+    }
 
     @Test
     void variablesAreConfigsAndTheTagIsTheRelease() throws Exception {

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -26,11 +27,15 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.testcontainers.activemq.ActiveMQContainer;
 import org.testcontainers.activemq.ArtemisContainer;
 import org.testcontainers.containers.GenericContainer;
@@ -219,7 +224,7 @@ class OtherContainersTest {
 
     @Test
     void rabbitTakesThePluginForDelayedMessagesAndShowsNoPassword() throws Exception {
-        try (RabbitMQContainer rabbit = new RabbitMQContainer("rabbitmq:4-management")
+        try (RabbitMQContainer rabbit = new RabbitMQContainer("rabbitmq:4.2-management")
                 .withCopyToContainer(Transferable.of(""), "/plugins/rabbitmq_delayed_message_exchange-4.2.0.ez")
                 .withPluginsEnabled("rabbitmq_delayed_message_exchange")) {
             rabbit.start();
@@ -259,17 +264,36 @@ class OtherContainersTest {
         }
     }
 
-    @Test
+    static Stream<Arguments> loginsOfJms() {
+        String artemis = "apache/activemq-artemis:latest-alpine";
+        String classic = "apache/activemq-classic:latest";
+        return Stream.of(
+                arguments(
+                        new ArtemisContainer(artemis).withEnv("EXTRA_ARGS", "--nio --http-host 0.0.0.0"),
+                        "artemis",
+                        false),
+                arguments(new ArtemisContainer(artemis).withUser("shop").withPassword("shop"), "shop", false),
+                arguments(new ArtemisContainer(artemis).withEnv("ANONYMOUS_LOGIN", "True"), "artemis", true),
+                arguments(new ActiveMQContainer(classic).withUser("shop").withPassword("shop"), "shop", false),
+                arguments(new ActiveMQContainer(classic), "shop", true));
+    }
+
+    @ParameterizedTest
+    @MethodSource("loginsOfJms")
     @Tag("slow")
-    void brokersOfJmsAreServed() throws IOException {
-        for (GenericContainer<?> broker : List.of(
-                new ArtemisContainer("apache/activemq-artemis:2.30.0-alpine")
-                        .withEnv("EXTRA_ARGS", "--nio --http-host 0.0.0.0"),
-                new ActiveMQContainer("apache/activemq-classic:5.18.3"))) {
-            try (broker) {
-                broker.start();
-                assertThat(ask(broker, 61613, "CONNECT\naccept-version:1.2\nhost:shop\n\n\0"))
-                        .isEqualTo("CONNECTED");
+    void brokerOfJmsChecksTheLoginAsItsImageDoes(GenericContainer<?> broker, String user, boolean acceptsAll)
+            throws IOException {
+        try (broker) {
+            broker.start();
+            String connect = "CONNECT\naccept-version:1.2\nhost:shop\n%s\n\0";
+
+            assertThat(ask(broker, 61613, connect.formatted("login:" + user + "\npasscode:" + user + "\n")))
+                    .isEqualTo("CONNECTED");
+            for (String wrong :
+                    List.of("", "login:" + user + "\npasscode:wrong\n", "login:other\npasscode:" + user + "\n")) {
+                assertThat(ask(broker, 61613, connect.formatted(wrong)))
+                        .as(wrong)
+                        .isEqualTo(acceptsAll ? "CONNECTED" : "ERROR");
             }
         }
     }

@@ -54,7 +54,7 @@ class PostgresContainerTest {
     @Test
     void loginSettingsScriptsAndFaultsAct(@TempDir Path scripts) throws IOException {
         Files.writeString(scripts.resolve("0.sql"), "create database other");
-        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:9.6-alpine")) {
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:14-alpine")) {
             container
                     .withDatabaseName("My-Shop")
                     .withCommand("postgres -c work_mem=7MB")
@@ -86,19 +86,18 @@ class PostgresContainerTest {
     }
 
     @Test
-    void urlOfTestcontainersStartsAServerAndAnotherVersionIsNamed() {
+    void urlOfTestcontainersStartsAServerAndNamesIt() {
         PrintStream console = System.out;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            assertThat(connect("jdbc:tc:postgresql:9.6:///shop?TC_INITSCRIPT=shipments.sql", "test")
+            assertThat(connect("jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=shipments.sql", "test")
                             .queryForList("select item from shipments", String.class))
                     .containsExactly("sample");
         } finally {
             System.setOut(console);
         }
-        assertThat(output.toString(StandardCharsets.UTF_8))
-                .containsPattern("postgres:9.6 is served as a real PostgreSQL \\d+, and not 9");
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains("postgres:14 is served as a real PostgreSQL 14");
     }
 
     @ParameterizedTest
@@ -112,7 +111,7 @@ class PostgresContainerTest {
     }
 
     static class UrlTestCase {
-        private static final String URL = "jdbc:tc:postgresql:16:///kept?TC_INITSCRIPT=shipments.sql";
+        private static final String URL = "jdbc:tc:postgresql:14:///kept?TC_INITSCRIPT=shipments.sql";
 
         @RepeatedTest(2)
         void rowOfALostAnswerStays() throws SQLException {
@@ -141,7 +140,7 @@ class PostgresContainerTest {
 
     @Test
     void pausedContainerDoesNotAnswer() {
-        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16")) {
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:14")) {
             container.start();
             container
                     .getDockerClient()
@@ -161,7 +160,7 @@ class PostgresContainerTest {
     @Test
     void settingLeavesTheLinkOut() {
         System.setProperty("embeddedcluster.sql.links", "false");
-        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16")) {
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:14")) {
             container.start();
             connect(container.getJdbcUrl(), "test").execute("select 1");
             assertThat(ContainerDatabase.all()).isEmpty();
@@ -184,7 +183,7 @@ class PostgresContainerTest {
     }
 
     private static PostgreSQLContainer<?> withScript(String script) {
-        return new PostgreSQLContainer<>("postgres:16")
+        return new PostgreSQLContainer<>("postgres:14")
                 .withCopyToContainer(
                         Transferable.of(script.getBytes(StandardCharsets.ISO_8859_1)),
                         "/docker-entrypoint-initdb.d/1.sql");
@@ -198,7 +197,7 @@ class PostgresContainerTest {
         "postgres -c work_men=1, 1.sql, unrecognized configuration parameter"
     })
     void wrongRecipeIsRefused(String command, String script, String reason) {
-        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:16")) {
+        try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:14")) {
             container
                     .withCommand(command)
                     .withCopyToContainer(Transferable.of("echo"), "/docker-entrypoint-initdb.d/" + script);
@@ -207,7 +206,11 @@ class PostgresContainerTest {
     }
 
     @Test
-    void psqlRunsAndErrorsOfAnOlderServerSaySo() throws Exception {
+    void psqlRunsAndErrorsOfAnAcceptedOlderServerSaySo() throws Throwable {
+        Containers.with("embeddedcluster.dropIn.ignore=version:postgres", this::useOlderServer);
+    }
+
+    private void useOlderServer() throws Exception {
         try (PostgreSQLContainer<?> container = new PostgreSQLContainer<>("postgres:99")) {
             container
                     .waitingFor(Wait.forSuccessfulCommand("pg_isready -U $POSTGRES_USER || exit 1"))

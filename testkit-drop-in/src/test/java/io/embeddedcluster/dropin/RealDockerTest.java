@@ -63,7 +63,7 @@ class RealDockerTest {
                 for (GenericContainer<?> container : List.<GenericContainer<?>>of(
                         new GenericContainer<>("redis:7.0"),
                         new GenericContainer<>("mongo:8"),
-                        new GenericContainer<>("redis:7.1").withCopyToContainer(Transferable.of("x"), "/data/dump.rdb"),
+                        new GenericContainer<>("redis:7.4").withCopyToContainer(Transferable.of("x"), "/data/dump.rdb"),
                         new GenericContainer<>("redis:7.2").withNetwork(network))) {
                     try (container) {
                         container.start();
@@ -80,7 +80,7 @@ class RealDockerTest {
         public static void main(String[] arguments) {
             TestExecutionListener unusedAsInABuild = new DropInListener();
             for (List<Bind> volumes : List.of(List.<Bind>of(), List.of(Bind.parse("data:/var/lib/postgresql/data")))) {
-                try (GenericContainer<?> container = new GenericContainer<>("postgres:16")) {
+                try (GenericContainer<?> container = new GenericContainer<>("postgres:14")) {
                     container.setBinds(volumes);
                     container
                             .withExposedPorts(5432)
@@ -158,23 +158,23 @@ class RealDockerTest {
         assertThat(run(Program.class))
                 .contains(
                         "redis:7.0 is served as Redis",
-                        "redis:7.1 goes to Docker, because the testkit refuses the files [/data/dump.rdb]",
+                        "redis:7.4 goes to Docker, because the testkit refuses the files [/data/dump.rdb]",
                         "redis:7.2 goes to Docker, because other containers may reach it");
-        assertThat(created).containsExactly("mongo:8", "redis:7.1", "redis:7.2");
+        assertThat(created).containsExactly("mongo:8", "redis:7.4", "redis:7.2");
         assertThat(requests)
                 .containsSubsequence(
                         "PUT /containers/real/archive",
                         "POST /containers/real/start",
                         "POST /containers/real/kill",
                         "DELETE /containers/real");
-        assertThat(home).isEmptyDirectory();
+        assertThat(home).isDirectoryNotContaining("glob:**testcontainers*");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"false", "explore"})
     void settingSendsAllImagesToDocker(String value) throws Exception {
         assertThat(run(Program.class, "-Dembeddedcluster.dropIn=" + value)).doesNotContain("testkit-drop-in");
-        assertThat(created).containsExactly("redis:7.0", "mongo:8", "redis:7.1", "redis:7.2");
+        assertThat(created).containsExactly("redis:7.0", "mongo:8", "redis:7.4", "redis:7.2");
     }
 
     @Test
@@ -184,7 +184,7 @@ class RealDockerTest {
             databasePort = Integer.toString(HostPort.portOf(server.address()));
             assertThat(run(DatabaseProgram.class))
                     .contains(
-                            "postgres:16 runs in Docker, behind a link.",
+                            "postgres:14 runs in Docker, behind a link.",
                             "volumes=0 linked=true table=null",
                             "volumes=1 linked=true table=orders");
         }
@@ -199,7 +199,7 @@ class RealDockerTest {
                         "-Dembeddedcluster.dropIn.docker=rabbitmq"))
                 .contains(
                         "redis:7.0 is served", "redis:8 goes to Docker", "-Dembeddedcluster.dropIn.ignore=tcp-backlog");
-        assertThat(created).containsExactly("redis:8", "rabbitmq:4", "redis:7.1");
+        assertThat(created).containsExactly("redis:8", "rabbitmq:4", "redis:7.4");
     }
 
     static final class ChoiceProgram {
@@ -210,7 +210,7 @@ class RealDockerTest {
             System.setProperty("java.class.path", "");
             TestExecutionListener unusedAsInABuild = new DropInListener();
             Stream.of("redis:7.0", "redis:8", "rabbitmq:4").forEach(image -> new GenericContainer<>(image).start());
-            new GenericContainer<>("redis:7.1").withCommand("--tcp-backlog 64").start();
+            new GenericContainer<>("redis:7.4").withCommand("--tcp-backlog 64").start();
         }
     }
 }

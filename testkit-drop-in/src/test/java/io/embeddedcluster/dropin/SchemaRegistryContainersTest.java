@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.junit.ConfigurationParameters;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
@@ -11,6 +14,17 @@ import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.redpanda.RedpandaContainer;
 
 class SchemaRegistryContainersTest {
+
+    /** Kafka stands in for Redpanda. */
+    @BeforeAll
+    static void acceptOtherReleases() {
+        System.setProperty(ConfigurationParameters.DROP_IN_IGNORE, "version");
+    }
+
+    @AfterAll
+    static void refuseOtherReleases() {
+        System.clearProperty(ConfigurationParameters.DROP_IN_IGNORE);
+    }
 
     @BeforeEach
     void withoutDocker() {

@@ -96,6 +96,6 @@ class TutorialTest {
 
     @SpringBootTest(
             classes = Shipping.class,
-            properties = "spring.datasource.url=jdbc:tc:postgresql:16:///shop?TC_INITSCRIPT=tables.sql")
+            properties = "spring.datasource.url=jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=tables.sql")
     static class UncorrectedTestCase extends RegressionTest {}
 }

@@ -43,8 +43,8 @@ record Placement(Optional<RealDocker> real) {
         } else if (!real.get().isLocal()) {
             return Optional.of("Docker runs on the host " + real.get().host());
         }
-        return Optional.of("our server is another release; -D" + Settings.ignoring(List.of(Settings.VERSION))
-                        + " serves it nevertheless")
+        return Optional.of("our server has only a part of this release; -D"
+                        + Settings.ignoring(List.of(Settings.VERSION)) + " serves it nevertheless")
                 .filter(any -> Images.differs(image) && !Settings.ignores(Settings.VERSION) && !UseOfHandles.exists());
     }
 

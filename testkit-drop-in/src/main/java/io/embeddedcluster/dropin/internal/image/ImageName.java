@@ -1,7 +1,6 @@
 package io.embeddedcluster.dropin.internal.image;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +11,9 @@ import java.util.regex.Pattern;
  * @param repository with its registry, if the test has named one
  */
 public record ImageName(String repository, String tag) {
+
+    /** The minor release of a tag that names only its major release. */
+    static final int ANY_MINOR = 99;
 
     /** Reads a text such as {@code apache/kafka:3.8.0}. A digest counts as the newest release. */
     public static ImageName parse(String text) {
@@ -33,8 +35,13 @@ public record ImageName(String repository, String tag) {
                 Pattern.compile("(?:.*kafka-)?(\\d{1,3})(?:\\.(\\d{1,2}))?.*").matcher(tag);
         return numbers.matches()
                 ? Optional.of(Integer.parseInt(numbers.group(1)) * 100
-                        + Integer.parseInt(Objects.requireNonNullElse(numbers.group(2), "99")))
+                        + (numbers.group(2) == null ? ANY_MINOR : Integer.parseInt(numbers.group(2))))
                 : Optional.empty();
+    }
+
+    /** {@return whether the release of a tag can stand for a release} */
+    static boolean covers(int ofTag, int release) {
+        return ofTag == release || (ofTag % 100 == ANY_MINOR && ofTag / 100 == release / 100);
     }
 
     @Override

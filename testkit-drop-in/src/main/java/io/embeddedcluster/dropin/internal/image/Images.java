@@ -1,6 +1,5 @@
 package io.embeddedcluster.dropin.internal.image;
 
-import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.sql.internal.server.PostgresPrograms;
 import java.util.List;
@@ -15,7 +14,7 @@ public final class Images {
     static final String ZOOKEEPER = "zookeeper|confluentinc/cp-zookeeper|bitnami(legacy)?/zookeeper";
     static final String JMS = "apache/(activemq|activemq-classic|activemq-artemis|artemis)";
     private static final String REDIS = "(bitnami(legacy)?/)?redis";
-    private static final String VALKEY = "(valkey|bitnami(legacy)?)/valkey";
+    static final String VALKEY = "(valkey|bitnami(legacy)?)/valkey";
 
     private static final String RABBITMQ = "rabbitmq|heidiks/rabbitmq-delayed-message-exchange";
 
@@ -75,16 +74,10 @@ public final class Images {
         return image.is("testcontainers/ryuk");
     }
 
-    /** {@return whether our servers stand for another product or another major release than the image has} */
+    /** {@return whether the image has another major release than Redis 7, of which our servers have only a part} */
     public static boolean differs(ImageName image) {
         int major = image.release().orElse(0) / 100;
-        return image.is(KafkaServers.REDPANDA)
-                || (image.is(REDIS) && major != 7)
-                || (image.is(VALKEY) && major != 7 && major != 8)
-                || (image.is(KAFKA)
-                        && KafkaRecipe.release(image)
-                                .filter(release -> !KafkaReleases.cover(release))
-                                .isPresent());
+        return (image.is(REDIS) && major != 7) || (image.is(VALKEY) && major != 7 && major != 8);
     }
 
     /** {@return a container without a server} */

@@ -1,8 +1,12 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.jms.JmsBroker;
 import io.embeddedcluster.jms.JmsCluster;
+import io.embeddedcluster.jms.JmsClusterBuilder;
+import io.embeddedcluster.jms.internal.library.Brokers;
+import io.embeddedcluster.jms.internal.library.Library;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Map;
@@ -10,28 +14,49 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** One broker instead of a container of Artemis or of ActiveMQ Classic. Only this class needs testkit-jms. */
-record JmsServers(JmsCluster jms) implements Servers {
+record JmsServers(JmsCluster jms, String description) implements Servers {
     /** The ports of OpenWire and CORE, of AMQP, and of STOMP. */
     private static final List<Integer> PORTS = List.of(61616, 5672, 61613);
 
     static Servers start(Recipe recipe) {
+        boolean isArtemis = recipe.image().is("apache/.*artemis");
+        Library library = isArtemis ? Library.ARTEMIS : Library.CLASSIC;
+        // The open library serves the start too.
+        try (Brokers brokers = new Brokers(library, Map.of())) {
+            String name = (isArtemis ? "Artemis " : "ActiveMQ Classic ") + brokers.version();
+            int release = KafkaReleases.number(brokers.version());
+            Releases.require(
+                    recipe.image(),
+                    recipe.image().release().stream().allMatch(tag -> ImageName.covers(tag, release)),
+                    "an image of " + name + ", or the folder of your release in " + library.homeSetting());
+            return new JmsServers(builder(recipe, isArtemis).start(), name);
+        }
+    }
+
+    private static JmsClusterBuilder builder(Recipe recipe, boolean isArtemis) {
         recipe.requireCommand("run|activemq console");
+        JmsClusterBuilder builder = JmsCluster.builder()
+                .broker(isArtemis ? JmsBroker.ARTEMIS : JmsBroker.CLASSIC)
+                .seed(Settings.seed());
+        // The script of each image reads only its own variables. Artemis takes a wrong login for the login of a guest,
+        // if it has guests.
+        if (!isArtemis) {
+            recipe.takeVariable("ACTIVEMQ_CONNECTION_USER")
+                    .filter(user -> !user.isEmpty())
+                    .ifPresent(user -> builder.login(
+                            user,
+                            recipe.takeVariable("ACTIVEMQ_CONNECTION_PASSWORD").orElse("")));
+        } else if (!recipe.takeVariable("ANONYMOUS_LOGIN").orElse("").equalsIgnoreCase("true")) {
+            builder.login(
+                    recipe.takeVariable("ARTEMIS_USER").orElse("artemis"),
+                    recipe.takeVariable("ARTEMIS_PASSWORD").orElse("artemis"));
+        }
         recipe.dropVariables(
                 "ANONYMOUS_LOGIN|ARTEMIS_(USER|PASSWORD)|ACTIVEMQ_(CONNECTION|WEB|JMX)_(USER|PASSWORD)|ACTIVEMQ_OPTS\\w*");
         recipe.tolerateVariables(
                 "JAVA_ARGS_APPEND=.*|EXTRA_ARGS=(\\s*--(nio|aio|mapped|no-autotune|no-fsync|relax-jolokia|no-web|silent|force|allow-anonymous|no-(mqtt|hornetq)-acceptor|(http-host|http-port|host|name|java-memory)[ =]+\\S+))*\\s*");
         recipe.requireAllTaken();
-        JmsBroker broker = recipe.image().is("apache/.*artemis") ? JmsBroker.ARTEMIS : JmsBroker.CLASSIC;
-        return new JmsServers(JmsCluster.builder()
-                .broker(broker)
-                .nodes(1)
-                .seed(Settings.seed())
-                .start());
-    }
-
-    @Override
-    public String description() {
-        return (jms.broker() == JmsBroker.ARTEMIS ? "Artemis" : "ActiveMQ Classic") + ", which accepts each login";
+        return builder;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.embeddedcluster.dropin.internal.image;
 
 import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
+import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -54,11 +55,14 @@ final class KafkaRecipe {
         return configs;
     }
 
-    /** {@return the release of Kafka in an image; empty if the tag does not name it} */
-    static Optional<Integer> release(ImageName image) {
-        return image.release()
-                .filter(any -> !image.is(KafkaServers.REDPANDA))
-                .map(release -> image.is("confluentinc/.*") ? release - KafkaReleases.CONFLUENT_LEAD : release);
+    /** {@return the release of Kafka for an image} */
+    static String release(ImageName image) {
+        boolean isKafka = !image.is(KafkaServers.REDPANDA);
+        Releases.require(image, isKafka, "an image of Kafka, because the testkit has no Redpanda");
+        Optional<Integer> wanted = image.release()
+                .filter(any -> isKafka)
+                .map(release -> image.is("confluentinc/.*") ? KafkaReleases.inConfluent(release) : release);
+        return new Releases("Kafka", KafkaRelease.names()).of(image, wanted);
     }
 
     /**

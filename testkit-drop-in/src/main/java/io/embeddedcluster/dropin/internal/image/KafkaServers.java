@@ -8,7 +8,6 @@ import io.embeddedcluster.dropin.internal.command.KafkaTools;
 import io.embeddedcluster.dropin.internal.command.ListenerChange;
 import io.embeddedcluster.dropin.internal.command.MetadataShells;
 import io.embeddedcluster.dropin.internal.command.Program;
-import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
@@ -40,9 +39,11 @@ final class KafkaServers implements Servers {
     private final KafkaGroup group;
     private final Cluster cluster;
     private final int id;
+    private final String release;
     private final Map<Integer, TranslatedPort> translated = new HashMap<>();
 
-    private KafkaServers(Recipe recipe, KafkaSetup setup, KafkaGroup group, int id) {
+    private KafkaServers(Recipe recipe, KafkaSetup setup, KafkaGroup group, int id, String release) {
+        this.release = release;
         this.recipe = recipe;
         this.setup = setup;
         this.group = group;
@@ -51,6 +52,7 @@ final class KafkaServers implements Servers {
     }
 
     static Servers start(Recipe recipe) {
+        String release = KafkaRecipe.release(recipe.image());
         KafkaSecurity security = KafkaSecurity.of(recipe);
         KafkaSetup setup = security.setup();
         recipe.tolerate(setup.passiveNames());
@@ -64,10 +66,14 @@ final class KafkaServers implements Servers {
         }
         // A proxy in the network can stand for only one broker.
         ClusterBuilder builder = setup.builder(1, recipe.surroundings().hasNetwork() ? 1 : Settings.brokersForOne())
-                .kafkaVersion(release(recipe.image()))
+                .kafkaVersion(release)
                 .firstBrokerId(id);
         KafkaServers servers = new KafkaServers(
-                recipe, setup, KafkaGroup.join(id, recipe.surroundings(), security, security.secure(builder)), id);
+                recipe,
+                setup,
+                KafkaGroup.join(id, recipe.surroundings(), security, security.secure(builder)),
+                id,
+                release);
         try {
             security.keys().ifPresent(servers::useKeys);
             setup.ports()
@@ -88,11 +94,6 @@ final class KafkaServers implements Servers {
 
     void startRegistry(Map<String, String> config) {
         group.startRegistry(config);
-    }
-
-    private static String release(ImageName image) {
-        return KafkaReleases.from(KafkaRecipe.release(image).orElse(Integer.MAX_VALUE))
-                .get(0);
     }
 
     private void useKeys(SSLContext keys) {
@@ -171,7 +172,7 @@ final class KafkaServers implements Servers {
     @Override
     public String description() {
         int count = ownBrokers().size();
-        return "Kafka " + release(recipe.image()) + (count == 1 ? "" : " with " + count + " brokers")
+        return "Kafka " + release + (count == 1 ? "" : " with " + count + " brokers")
                 + (isShared() ? ", as broker " + id + " of a cluster" : "")
                 + (recipe.image().is(REDPANDA) ? ", which is not Redpanda" : "");
     }

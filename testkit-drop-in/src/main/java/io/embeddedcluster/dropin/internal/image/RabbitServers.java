@@ -36,6 +36,8 @@ import java.util.stream.Stream;
  */
 record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<String, String> settings)
         implements Servers {
+    private static final Releases RELEASES = new Releases("RabbitMQ", List.of("3.13", "4.2", "4.3"));
+    private static final Releases WITH_DELAYS = new Releases("RabbitMQ", List.of("3.13", "4.2"));
     private static final int AMQP_PORT = 5672;
     private static final int HTTP_PORT = 15672;
 
@@ -47,18 +49,18 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
             "listeners.tcp.default", "5672", "management.tcp.port", "15672", "management.listener.port", "15672");
 
     static Servers start(Recipe recipe) {
+        boolean hasPlugin = recipe.image().is(".*delayed.*");
+        String release = (hasPlugin ? WITH_DELAYS : RELEASES).of(recipe.image());
         recipe.requireCommand("rabbitmq-server");
         recipe.dropVariables("RABBITMQ_(ERLANG_COOKIE|NODENAME|LOGS?)");
         recipe.tolerateVariables("RABBITMQ_(USE_LONGNAME|MNESIA_\\w+|LOG_BASE|IO_THREAD_POOL_SIZE)=.*");
-        boolean delays = recipe.dropFiles(".*/" + DELAYED_PLUGIN + "[^/]*\\.ez")
-                || recipe.image().is(".*delayed.*");
+        boolean delays = recipe.dropFiles(".*/" + DELAYED_PLUGIN + "[^/]*\\.ez") || hasPlugin;
         recipe.paths(EnabledPlugins.PATH)
                 .forEach(path -> recipe.tolerate(missingPlugins(EnabledPlugins.parse(recipe.takeFile(path)), delays)));
         Map<String, String> configs = new LinkedHashMap<>();
         recipe.takeVariables("RABBITMQ_DEFAULT_")
                 .forEach((name, value) -> configs.put("default_" + name.toLowerCase(Locale.ROOT), value));
         ConfigFile file = configFile(recipe);
-        String release = release(recipe.image());
         RabbitClusterBuilder builder =
                 RabbitCluster.builder().nodes(1).rabbitVersion(release).seed(Settings.seed());
         if (delays) {
@@ -68,12 +70,6 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
         file.pathOfDefinitions().ifPresent(path -> define(builder, recipe.takeFile(path)));
         recipe.requireAllTaken();
         return new RabbitServers(builder.start(), release, delays, file.settings());
-    }
-
-    /** A tag without a minor release of RabbitMQ 4, such as {@code 4} or {@code latest}, gets the default of the testkit. */
-    private static String release(ImageName image) {
-        int wanted = image.release().orElse(402);
-        return wanted < 400 ? "3.13" : wanted >= 403 && wanted != 499 ? "4.3" : "4.2";
     }
 
     /** The files in {@code conf.d} follow the main file, and a later line replaces an earlier line. */

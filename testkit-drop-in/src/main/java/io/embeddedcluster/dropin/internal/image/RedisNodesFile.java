@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The file in which a node of a Redis Cluster keeps its state. A test copies it into the container, so that the only node has its slots from the start. */
@@ -15,7 +16,7 @@ final class RedisNodesFile {
 
     private RedisNodesFile() {}
 
-    /** {@return the first and the last slot of each range in the file; empty without a file} */
+    /** {@return the slots in the file; empty without a file} */
     static List<String> takeSlots(Recipe recipe, List<Directive> directives) {
         String name = last(directives, "cluster-config-file").orElse("nodes.conf");
         String path = within(within("/data", last(directives, "dir").orElse(".")), name);
@@ -33,7 +34,10 @@ final class RedisNodesFile {
         recipe.tolerate(List.of("the id, the address and the epochs in " + path));
         return Stream.of(node.group(1).split(" ", -1))
                 .skip(1)
-                .flatMap(range -> Stream.of(range.replaceFirst("-.*", ""), range.replaceFirst(".*-", "")))
+                .flatMapToInt(range -> IntStream.rangeClosed(
+                        Integer.parseInt(range.replaceFirst("-.*", "")),
+                        Integer.parseInt(range.replaceFirst(".*-", ""))))
+                .mapToObj(Integer::toString)
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
+import io.embeddedcluster.redis.internal.command.RedisRelease;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,14 +25,17 @@ import java.util.stream.IntStream;
 /** The servers instead of a container of Redis or Valkey.
  *
  * @param port of the first server; further servers have the next ports
+ * @param release as for {@link RedisClusterBuilder#redisVersion}
  * @param hasAllSlots whether the servers form a cluster that works from its start
  */
-record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAllSlots) implements Servers {
+record RedisServers(RedisCluster redis, int port, String release, boolean hasAllSlots) implements Servers {
 
     private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
-    private static final List<String> ALL_SLOTS = List.of("0", "16383");
+    private static final List<String> ALL_SLOTS =
+            IntStream.range(0, 16_384).mapToObj(Integer::toString).toList();
 
     static Servers start(Recipe recipe) {
+        String release = release(recipe.image());
         recipe.dropVariables("ALLOW_EMPTY_PASSWORD");
         List<RedisDirectives.Directive> directives = RedisConfigs.given(recipe);
         Map<String, String> configs = RedisConfigs.of(recipe, directives);
@@ -39,8 +43,11 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
         List<String> slots = isCluster ? RedisNodesFile.takeSlots(recipe, directives) : List.of();
         recipe.requireAllTaken();
         int port = WrongInputException.number("port", Objects.requireNonNullElse(configs.remove("port"), "6379"));
-        RedisClusterBuilder builder =
-                RedisCluster.builder().masters(1).replicasPerMaster(0).seed(Settings.seed());
+        RedisClusterBuilder builder = RedisCluster.builder()
+                .redisVersion(release)
+                .masters(1)
+                .replicasPerMaster(0)
+                .seed(Settings.seed());
         if (isCluster) {
             recipe.preferDocker("a Redis Cluster");
         } else {
@@ -61,7 +68,7 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
             builder.config("appendfsync", "always");
         }
         configs.forEach((name, value) -> RefusedPartException.attempt(name, () -> builder.config(name, value)));
-        RedisServers servers = new RedisServers(builder.start(), port, recipe.image(), slots.equals(ALL_SLOTS));
+        RedisServers servers = new RedisServers(builder.start(), port, release, slots.equals(ALL_SLOTS));
         if (lacksFile && isExplored) {
             Served.needSetting(servers.redis, Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY)));
         }
@@ -69,6 +76,12 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
             servers.keepOnly(slots);
         }
         return servers;
+    }
+
+    private static String release(ImageName image) {
+        return image.is(Images.VALKEY)
+                ? RedisRelease.VALKEY + new Releases("Valkey", RedisRelease.OF_VALKEY).of(image)
+                : new Releases("Redis", RedisRelease.OF_REDIS).of(image);
     }
 
     private static boolean isCluster(String value) {
@@ -82,7 +95,7 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
     private void keepOnly(List<String> slots) {
         Output unusedOk = clusterCommand("flushslots", List.of());
         if (!slots.isEmpty()) {
-            Output added = clusterCommand("addslotsrange", slots);
+            Output added = clusterCommand("addslots", slots);
             if (added.exitCode() != 0) {
                 close();
                 throw new WrongInputException(
@@ -101,12 +114,14 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
 
     /** Starts the whole cluster that the image of Grokzen has in one container. */
     static Servers startCluster(Recipe recipe) {
+        String release = release(recipe.image());
         recipe.requireCommand("redis-cluster");
         recipe.dropVariables("IP|BIND_ADDRESS");
         recipe.tolerateVariables("(SENTINEL|STANDALONE)=false");
         int port = WrongInputException.number(
                 "INITIAL_PORT", recipe.takeVariable("INITIAL_PORT").orElse("7000"));
-        RedisClusterBuilder builder = RedisCluster.builder().seed(Settings.seed());
+        RedisClusterBuilder builder =
+                RedisCluster.builder().redisVersion(release).seed(Settings.seed());
         recipe.takeVariable("MASTERS")
                 .map(text -> WrongInputException.number("MASTERS", text))
                 .ifPresent(builder::masters);
@@ -114,7 +129,7 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
                 .map(text -> WrongInputException.number("SLAVES_PER_MASTER", text))
                 .ifPresent(builder::replicasPerMaster);
         recipe.requireAllTaken();
-        return new RedisServers(builder.start(), port, recipe.image(), true);
+        return new RedisServers(builder.start(), port, release, true);
     }
 
     @Override
@@ -129,7 +144,14 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
 
     @Override
     public String description() {
-        return redis.isCluster() ? "a cluster of Redis 7.4" : "Redis 7.4";
+        String name = release.startsWith(RedisRelease.VALKEY)
+                ? release.replace(RedisRelease.VALKEY, "Valkey ")
+                : "Redis " + release;
+        return (redis.isCluster() ? "a cluster of " : "")
+                + name
+                + (new RedisRelease(release).hasNewerCommands()
+                        ? ", without the commands that are newer than Redis " + RedisRelease.DEFAULT
+                        : "");
     }
 
     @Override
@@ -153,7 +175,7 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
             lines.addAll(List.of(
                     "1:M * Running mode=" + (redis.isCluster() ? "cluster" : "standalone") + ", port=" + each + ".",
                     "1:M * Server initialized",
-                    "1:M * " + readyLine(each)));
+                    "1:M * " + readyLine()));
         }
         if (redis.servers().size() > 1) {
             lines.add("[OK] All 16384 slots covered.");
@@ -165,10 +187,7 @@ record RedisServers(RedisCluster redis, int port, ImageName image, boolean hasAl
     }
 
     /** The words differ between the releases. */
-    private String readyLine(int ownPort) {
-        int release = image.release().orElse(Integer.MAX_VALUE);
-        return release < 400
-                ? "The server is now ready to accept connections on port " + ownPort
-                : "Ready to accept connections" + (release < 702 ? "" : " tcp");
+    private String readyLine() {
+        return "Ready to accept connections" + (release.matches("[56]\\..|7\\.0") ? "" : " tcp");
     }
 }

@@ -26,6 +26,10 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
     private static final String LISTENERS = PREFIX + "LISTENERS";
 
     static Servers start(Recipe recipe) {
+        Releases.require(
+                recipe.image(),
+                recipe.image().release().stream().allMatch(tag -> tag >= 700),
+                "an image of Confluent Platform 7 or newer");
         recipe.requireCommand("/etc/confluent/docker/run");
         recipe.dropVariables(
                 PREFIX + "(HOST_NAME|DEBUG|\\w*OPTS|\\w*LOG4J_\\w+|JMX_\\w+|CUB_\\w+|KAFKASTORE_INIT_TIMEOUT_MS)");

@@ -22,7 +22,14 @@ record ZooKeeperServers(Cluster ensemble, int port) implements Servers {
             "MAX_CLIENT_CNXNS", "maxClientCnxns",
             "4LW_COMMANDS_WHITELIST", "4lw.commands.whitelist");
 
+    /** These releases have the same znodes, watches and sessions. */
+    private static final Releases RELEASES = new Releases("ZooKeeper", List.of("3.6", "3.7", "3.8", "3.9"));
+
     static Servers start(Recipe recipe) {
+        ImageName image = recipe.image();
+        // Confluent Platform 7.0 has ZooKeeper 3.6.
+        String unusedIsTheSame =
+                RELEASES.of(image, image.release().filter(tag -> !image.is("confluentinc/.*") || tag < 700));
         recipe.requireCommand("zkServer.sh start-foreground");
         recipe.dropVariables(
                 "ALLOW_ANONYMOUS_LOGIN|ZOO(KEEPER)?_(MY_ID|SERVER_ID|\\w*LOG4J_\\w+|ADMINSERVER_ENABLED|AUTOPURGE_\\w+)");

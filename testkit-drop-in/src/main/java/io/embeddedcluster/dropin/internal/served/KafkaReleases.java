@@ -9,8 +9,6 @@ import java.util.stream.Collectors;
 
 /** The releases that the brokers can look like. The number 308 stands for Kafka 3.8. */
 public final class KafkaReleases {
-    /** Confluent Platform 7.6 has Kafka 3.6. */
-    public static final int CONFLUENT_LEAD = 400;
 
     private static final NavigableSet<Integer> ALL =
             KafkaRelease.names().stream().map(KafkaReleases::number).collect(Collectors.toCollection(TreeSet::new));
@@ -23,9 +21,9 @@ public final class KafkaReleases {
         return 100 * Integer.parseInt(parts[0]) + Integer.parseInt(parts[1]);
     }
 
-    /** {@return whether a release lies between the oldest and the newest release} */
-    public static boolean cover(int release) {
-        return release >= ALL.first() && release <= ALL.last();
+    /** {@return the Kafka in a release of Confluent Platform} Its 7.6 has Kafka 3.6, and its 6.2 has Kafka 2.8. */
+    public static int inConfluent(int platform) {
+        return platform == 602 || platform == 699 ? 208 : platform - 400;
     }
 
     /** {@return the newest release that is not newer than a wanted release, or else the oldest release; and then all later releases} */

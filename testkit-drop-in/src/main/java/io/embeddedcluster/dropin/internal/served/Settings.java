@@ -15,7 +15,7 @@ public final class Settings {
     /** How a user gets the real servers back. */
     public static final String SWITCH_OFF = "-D" + ConfigurationParameters.DROP_IN + "=false";
 
-    /** If the user ignores this name, the version of an image or of the project does not choose the server. */
+    /** If the user ignores this name, each image gets the closest release, and the version of the project does not choose the server. */
     public static final String VERSION = "version";
 
     /** The setting that gives the brokers in Docker their links in an ordinary build. */
@@ -67,6 +67,11 @@ public final class Settings {
     /** {@return the name with which the user ignores the network of an image} */
     public static String networkOf(String repository) {
         return "network:" + repository;
+    }
+
+    /** {@return the name with which the user accepts another release for an image} */
+    public static String versionOf(String repository) {
+        return VERSION + ":" + repository;
     }
 
     /** {@return whether the user accepts that a part has no effect} */

@@ -25,8 +25,9 @@ final class ProjectKafka {
             return Optional.empty();
         }
         return version()
-                .map(text ->
-                        KafkaReleases.number(text) - (text.matches(".*-(ccs|ce)") ? KafkaReleases.CONFLUENT_LEAD : 0))
+                .map(text -> text.matches(".*-(ccs|ce)")
+                        ? KafkaReleases.inConfluent(KafkaReleases.number(text))
+                        : KafkaReleases.number(text))
                 .stream()
                 .flatMap(wanted -> KafkaReleases.from(wanted == WITH_PREVIEWS ? wanted + 1 : wanted).stream())
                 .filter(name -> takes(KafkaRelease.named(name), setup))

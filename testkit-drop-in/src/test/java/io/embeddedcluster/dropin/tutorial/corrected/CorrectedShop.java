@@ -6,5 +6,5 @@ import org.springframework.boot.test.context.SpringBootTest;
 /** The corrected service on real servers. */
 @SpringBootTest(
         classes = Shipping.class,
-        properties = "spring.datasource.url=jdbc:tc:postgresql:16:///shop?TC_INITSCRIPT=keyed.sql")
+        properties = "spring.datasource.url=jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=keyed.sql")
 public class CorrectedShop extends ExploredEngineTest.ShippingTestCase {}

@@ -18,7 +18,7 @@ import org.springframework.kafka.test.context.EmbeddedKafka;
 /** {@code TutorialTest} also runs this test with the wrong service. */
 @Tag("slow")
 @Tutorial
-@SpringBootTest(properties = "spring.datasource.url=jdbc:tc:postgresql:16:///shop?TC_INITSCRIPT=keyed.sql")
+@SpringBootTest(properties = "spring.datasource.url=jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=keyed.sql")
 @EmbeddedKafka(topics = "orders", partitions = 1)
 public class RegressionTest {
 

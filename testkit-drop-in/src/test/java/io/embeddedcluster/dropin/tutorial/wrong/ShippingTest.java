@@ -17,7 +17,7 @@ import org.springframework.kafka.test.context.EmbeddedKafka;
 @Tag("slow")
 @Tutorial
 // tag::test[]
-@SpringBootTest(properties = "spring.datasource.url=jdbc:tc:postgresql:16:///shop?TC_INITSCRIPT=tables.sql")
+@SpringBootTest(properties = "spring.datasource.url=jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=tables.sql")
 @EmbeddedKafka(topics = "orders", partitions = 1)
 class ShippingTest {
 

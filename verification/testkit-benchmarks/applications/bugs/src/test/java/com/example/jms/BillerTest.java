@@ -24,7 +24,7 @@ class BillerTest {
     private static final List<String> ORDERS = List.of("coat", "hat", "scarf");
 
     @Container
-    static final ActiveMQContainer BROKER = new ActiveMQContainer("apache/activemq-classic:6.1.6");
+    static final ActiveMQContainer BROKER = new ActiveMQContainer("apache/activemq-classic:6.3.3");
 
     @Container
     static final PostgreSQLContainer<?> POSTGRES =
