@@ -5,6 +5,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ClusterParts;
 
 /** Turns the engine's result of a check into a return value or an exception. */
 final class Checks {
@@ -25,7 +26,7 @@ final class Checks {
         engine.requireOpen(NodeCapability.CHECK, "a check");
         CheckResult result;
         try {
-            result = engine.check();
+            result = ClusterParts.of(cluster).active().check(engine::check);
         } catch (EngineException e) {
             throw new TestkitException(e.getMessage() + "\n" + cluster.describe(), e);
         }

@@ -442,7 +442,7 @@ public final class Cluster implements RunningCluster {
      *
      * @return the result, without anomalies
      * @throws CheckFailedError if a promise was broken; the message says what led to it
-     * @throws IllegalStateException if the cluster is closed
+     * @throws IllegalStateException if the cluster is closed, or if no client has written a record or used ZooKeeper
      * @throws TestkitException if the check cannot ask a node that it needs: no broker answers, a partition has no running leader, or no
      *     quorum node of a cluster without brokers answers
      */

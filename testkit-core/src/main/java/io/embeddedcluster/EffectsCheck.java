@@ -8,11 +8,13 @@ import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * was acknowledged and then lost or deleted must have its effect, unless compaction has replaced it.
  *
  * <p>Each check throws a {@link CheckFailedError} that names the record and the reason. It throws a {@link TestkitException} if the result is
- * unknown, for example because an effect has no record, or a partition has no leader. It throws an {@link IllegalArgumentException} for a
+ * unknown, for example because an effect has no record, a partition has no leader, or the check has nothing to compare. It throws an {@link IllegalArgumentException} for a
  * topic that does not exist.
  *
  * <p>Threading: any thread.
@@ -132,9 +134,11 @@ public final class EffectsCheck<T> {
         engine.requireOpen();
         EffectLog log = engine.effects();
         try {
-            return FindingsResult.ofEffects(
-                    log.count(list) + " effects " + list + " for " + causes, log.check(list, check));
-        } catch (EngineException e) {
+            return ClusterParts.of(cluster)
+                    .active()
+                    .check(() -> FindingsResult.ofEffects(
+                            log.count(list) + " effects " + list + " for " + causes, log.check(list, check)));
+        } catch (EngineException | NothingComparedException e) {
             throw new TestkitException(String.valueOf(e.getMessage()), e);
         }
     }

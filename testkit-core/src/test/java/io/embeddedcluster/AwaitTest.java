@@ -43,7 +43,8 @@ class AwaitTest {
 
         cluster.await().topic("orders").hasLeaders();
 
-        cluster.check();
+        assertThatThrownBy(cluster::check)
+                .hasMessageContaining("compared nothing"); // says first if a partition has no leader
         cluster.records("orders");
         cluster.await().topic("orders").isFullyInSync();
     }
@@ -56,7 +57,7 @@ class AwaitTest {
 
         assertThat(newest(leader, "leader-began")).isGreaterThan(newest(leader, "start"));
         cluster.await().topic("orders").hasLeaders();
-        cluster.check();
+        assertThatThrownBy(cluster::check).hasMessageContaining("compared nothing");
         cluster.await().topic("orders").isFullyInSync();
     }
 

@@ -36,7 +36,7 @@ class CheckTest {
                 cluster.createTopic(TopicSpec.of(name, 3, 3));
                 admin.deleteTopics(List.of(name)).all().get();
 
-                cluster.check();
+                assertThatThrownBy(cluster::check).hasMessageContaining("compared nothing"); // and has missed no topic
             }
         }
     }
@@ -104,9 +104,9 @@ class CheckTest {
     }
 
     @Test
-    void anEnsembleAloneIsChecked() {
+    void anEnsembleWithoutClientsHasNothingToCheck() {
         try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start()) {
-            cluster.check();
+            assertThatThrownBy(cluster::check).hasMessageContaining("compared nothing");
         }
     }
 }

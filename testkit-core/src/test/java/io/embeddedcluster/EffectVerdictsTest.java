@@ -260,20 +260,44 @@ class EffectVerdictsTest {
     }
 
     @Test
-    void anEmptyTopicNeedsNoEffectsButMustExist() {
+    void checkOfAnEmptyTopicFails() {
         Effects<String> billed = effects("billed");
 
-        billed.check().atLeastOnce("orders");
-        billed.check().happenedOnceFor("orders");
-        billed.check().inOrderPerKey("orders");
+        assertThatThrownBy(() -> billed.check().atLeastOnce("orders")).hasMessageContaining("no record of orders");
+        assertThatThrownBy(() -> billed.check().happenedOnceFor("orders")).hasMessageContaining("compared nothing");
+        assertThatThrownBy(() -> billed.check().inOrderPerKey("orders")).hasMessageContaining("compared nothing");
         assertThatThrownBy(() -> billed.check().atLeastOnce("odrers")).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void anEmptyListNeedsNoEffectsUnlessItsNameLooksWrong() {
+    void checkOfTheOrderFailsWithoutTwoRecordsOfOneKey() {
+        send("orders", null, bytes("order-1"));
+        send("orders", null, bytes("order-2"));
+        send("orders", "ann", "order-3");
+        send("orders", "bob", "order-4");
+        Effects<String> reversed = effects("shipped", "order-4", "order-3", "order-2", "order-1");
+
+        assertThatThrownBy(() -> reversed.check().inOrderPerKey("orders"))
+                .hasMessageContainingAll("compared nothing", "records without a key");
+    }
+
+    @Test
+    void checkFailsIfItsNamesLeaveOutAllRecords() {
+        send("orders", "ann", "order-1");
+
+        assertThatThrownBy(() -> effects("shipped")
+                        .check()
+                        .namedBy(record -> Optional.empty())
+                        .atLeastOnce("orders"))
+                .hasMessageContaining("compared nothing");
+    }
+
+    @Test
+    void checkWithAnEmptyListOfCausesFails() {
         effects("accepted", "a coat");
 
-        effects("refunded").check().happenedOnceFor(effects("cancelled"));
+        assertThatThrownBy(() -> effects("refunded").check().happenedOnceFor(effects("cancelled")))
+                .hasMessageContaining("compared nothing");
         assertThatThrownBy(() -> effects("shipped").check().happenedOnceFor(effects("acepted")))
                 .isInstanceOf(TestkitException.class)
                 .hasMessageContaining("the list \"acepted\" is empty");
@@ -324,8 +348,10 @@ class EffectVerdictsTest {
     void recordsWithoutAKeyKeepNoOrder() {
         send("orders", null, bytes("a coat"));
         send("orders", null, bytes("a hat"));
+        send("orders", "ann", "a left glove");
+        send("orders", "ann", "a right glove");
 
-        assertThat(effects("shipped", "a hat", "a coat")
+        assertThat(effects("shipped", "a hat", "a coat", "a left glove", "a right glove")
                         .check()
                         .inOrderPerKey("orders")
                         .isValid())
@@ -376,7 +402,7 @@ class EffectVerdictsTest {
         send("orders", null, bytes("c"));
         send("orders", new byte[0], bytes("d"));
         List.of("d", "c", "b", "a").forEach(shipped::add);
-        assertThat(shipped.check().inOrderPerKey("orders").isValid()).isTrue();
+        assertThatThrownBy(() -> shipped.check().inOrderPerKey("orders")).hasMessageContaining("no two records");
 
         send("orders", bytes(200), bytes("e"));
         send("orders", bytes(200), bytes("f"));
@@ -402,7 +428,7 @@ class EffectVerdictsTest {
         CommandLoop commands = new CommandLoop(AllCommands.of(cluster));
         assertThatThrownBy(cluster.history()::requireNoFindings).isInstanceOf(IllegalStateException.class);
         cluster.history().start();
-        assertThat(commands.obey("check-strictly").line()).startsWith("ok ");
+        assertThat(commands.obey("check-strictly").line()).startsWith("error the check has compared nothing");
 
         try (Fault lost =
                         cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset();

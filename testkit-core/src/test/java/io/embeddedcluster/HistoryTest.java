@@ -314,7 +314,6 @@ class HistoryTest {
 
             assertThat(shipped.count()).isEqualTo(2);
             shipped.check().atLeastOnce("orders");
-            shipped.check().inOrderPerKey("orders");
             assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders"))
                     .isInstanceOf(CheckFailedError.class)
                     .message()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.embeddedcluster.fixture.OtherJvm;
+import io.embeddedcluster.support.Promises;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ class LargeHistoryTest {
     void tenMillionEffectsInHalfAGigabyteAreAnIncompleteHistory() throws Exception {
         assertThat(OtherJvm.run(Program.class, List.of(), "-Xmx512m", "-XX:+ExitOnOutOfMemoryError"))
                 .containsSubsequence(
-                        "small: true",
+                        "small: the check has compared nothing",
                         "large: ",
                         "10,000,000 operations",
                         "a larger -Xmx",
@@ -35,15 +36,17 @@ class LargeHistoryTest {
             try (Cluster cluster =
                     Cluster.builder().topic("orders", 1).history(true).start()) {
                 Effects<String> shipped = cluster.effects("shipped");
-                System.out.println(
-                        "small: " + shipped.check().atLeastOnce("orders").isValid());
+                System.out.println("small: "
+                        + catchThrowable(() -> shipped.check().atLeastOnce("orders"))
+                                .getMessage());
                 IntStream.range(0, 10_000_000).forEach(i -> shipped.add("order-" + i));
                 System.out.println("large: "
                         + catchThrowable(() -> shipped.check().atLeastOnce("orders"))
                                 .getMessage());
                 System.out.println(cluster.history().findings());
                 cluster.history().clear();
-                System.out.println("cleared: " + cluster.check().isValid());
+                System.out.println(
+                        "cleared: " + Promises.checkEvenIfIdle(cluster).isValid());
             }
         }
     }

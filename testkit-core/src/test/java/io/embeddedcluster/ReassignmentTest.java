@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.support.Promises;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ class ReassignmentTest {
         for (String topic : get(admin.listTopics().names())) {
             cluster.await().topic(topic).hasLeaders();
         }
-        cluster.check();
+        Promises.checkEvenIfIdle(cluster);
     }
 
     @Test

@@ -46,7 +46,8 @@ class RestartTest {
 
             cluster.await().topic("orders").isFullyInSync();
 
-            cluster.check(); // fails if a partition has no leader
+            assertThatThrownBy(cluster::check)
+                    .hasMessageContaining("compared nothing"); // says first if a partition has no leader
         }
     }
 

@@ -110,7 +110,7 @@ class WorldProgramTest {
                 "drop-message prices->client once",
                 "silence client<->prices",
                 "heal",
-                "check");
+                "summary");
 
         assertThat(result.lines())
                 .anyMatch(line -> line.startsWith("zeromq.prices.bind=tcp://127.0.0.1:"))

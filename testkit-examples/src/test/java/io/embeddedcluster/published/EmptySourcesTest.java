@@ -1,6 +1,5 @@
 package io.embeddedcluster.published;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -12,18 +11,18 @@ import io.embeddedcluster.world.World;
 import io.embeddedcluster.zeromq.junit.EmbeddedZeroMq;
 import org.junit.jupiter.api.Test;
 
-/** A topic, a queue or a link can be rightly empty. */
+/** A check fails in one way for an empty topic, queue or link, and in another way for a name that does not exist. */
 class EmptySourcesTest {
 
     @Test
     @EmbeddedCluster(topics = @Topic(name = "orders"))
     @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "mails"))
     @EmbeddedZeroMq
-    void checkRefusesOnlyANameThatDoesNotExist(World world) {
+    void checkOfAnEmptySourceHasComparedNothing(World world) {
         Effects<String> done = world.effects("done");
 
         for (String source : new String[] {"orders", "mails", "zeromq", "zeromq/to-binder"}) {
-            assertThat(done.check().atLeastOnce(source).isValid()).isTrue();
+            assertThatThrownBy(() -> done.check().atLeastOnce(source)).hasMessageContaining("compared nothing");
             assertThatThrownBy(() -> done.check().atLeastOnce(source + "s"))
                     .isInstanceOf(IllegalArgumentException.class);
         }

@@ -142,7 +142,7 @@ public final class JmsCluster extends ForwardingCluster {
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken
-     * @throws IllegalStateException if no broker is active
+     * @throws IllegalStateException if no broker is active, or if no client has sent a message
      */
     @Override
     public CheckResult check() {

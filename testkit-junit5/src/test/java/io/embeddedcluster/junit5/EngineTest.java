@@ -8,6 +8,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
+import io.embeddedcluster.support.Promises;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.Map;
@@ -29,7 +30,7 @@ class EngineTest {
         if (engine.equals(LIMITED)) {
             assertThatThrownBy(cluster::check).hasMessageContaining("is not supported by engine limited");
         } else {
-            cluster.check();
+            Promises.checkEvenIfIdle(cluster);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
+import io.embeddedcluster.support.Promises;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -27,7 +28,7 @@ class KafkaClusterSpecTest {
                 assertThat(cluster.quorumConnectString()).isEqualTo(servers);
                 cluster.createTopic(TopicSpec.of("orders", 1, 2));
                 assertThat(outside.znodes()).contains("/brokers/ids/2 ", "/brokers/topics/orders ");
-                cluster.check();
+                Promises.checkEvenIfIdle(cluster);
             }
             outside.check();
         }

@@ -10,6 +10,7 @@ import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.junit5.jqwik.ClusterShape;
 import io.embeddedcluster.junit5.jqwik.FaultPlan;
 import io.embeddedcluster.junit5.jqwik.Workload;
+import io.embeddedcluster.support.Promises;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -140,7 +141,7 @@ class PropertyClustersTest {
 
         @AfterContainer
         static void clusterIsStillThere(Cluster cluster) {
-            cluster.check();
+            Promises.checkEvenIfIdle(cluster);
         }
     }
 

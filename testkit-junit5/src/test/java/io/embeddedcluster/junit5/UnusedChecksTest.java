@@ -32,7 +32,9 @@ class UnusedChecksTest {
 
         @Test
         void remembers(Cluster cluster) {
-            cluster.effects("shipped").check().atLeastOnce("orders");
+            cluster.effects("accepted").add("a coat");
+            cluster.effects("shipped").add("a coat");
+            cluster.effects("shipped").check().atLeastOnce(cluster.effects("accepted"));
         }
     }
 }

@@ -183,7 +183,7 @@ public final class RabbitCluster extends ForwardingCluster {
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken
-     * @throws IllegalStateException if a queue with confirmed messages has no leader
+     * @throws IllegalStateException if a queue with confirmed messages has no leader, or if no client has sent a message
      */
     @Override
     public CheckResult check() {

@@ -18,6 +18,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
+import io.embeddedcluster.support.Promises;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,6 +173,7 @@ class RealClusterTest {
                 .hasMessageContaining("lost-message: queue wiped has confirmed 2 messages")
                 .hasMessageContaining("at least 1 of them");
         at(home).queuePurge("wiped");
-        assertThat(rabbit.check().summary()).contains("queue wiped was not checked, because a client has purged it");
+        assertThat(Promises.checkEvenIfIdle(rabbit).summary())
+                .contains("queue wiped was not checked, because a client has purged it");
     }
 }

@@ -16,6 +16,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
+import io.embeddedcluster.support.Promises;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ class ReleasesTest {
         if (rabbit != null) {
             try (RabbitCluster closed = rabbit) {
                 connection.abort(1);
-                closed.check();
+                Promises.checkEvenIfIdle(closed);
             }
         }
     }

@@ -204,7 +204,7 @@ public final class RedisCluster extends ForwardingCluster {
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken
-     * @throws IllegalStateException if no running master has the slot of a write
+     * @throws IllegalStateException if no running master has the slot of a write, or if no client has written
      */
     @Override
     public CheckResult check() {

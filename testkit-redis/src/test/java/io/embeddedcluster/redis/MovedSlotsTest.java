@@ -96,7 +96,7 @@ class MovedSlotsTest {
         atSource.publish("news", "sale");
         atSource.eval("redis.call('publish', 'news', 'sale')");
 
-        assertThat(redis.check().summary()).contains("; 0 acknowledged writes");
+        assertThatThrownBy(redis::check).hasMessageContaining("no server has acknowledged a write");
     }
 
     @Test

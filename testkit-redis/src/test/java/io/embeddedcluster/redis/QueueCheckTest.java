@@ -82,10 +82,30 @@ class QueueCheckTest {
     }
 
     @Test
-    void emptyStreamNeedsNoEffects() {
+    void checkOfAnEmptyStreamFails() {
         ask(client -> client.xgroupCreate("jobs", "workers", StreamEntryID.XGROUP_LAST_ENTRY, true));
 
-        assertThat(done.check().happenedOnceFor("jobs").isValid()).isTrue();
+        assertThatThrownBy(() -> done.check().happenedOnceFor("jobs")).hasMessageContaining("compared nothing");
+    }
+
+    @Test
+    void orderOfOneJobCannotBeChecked() {
+        ask(client -> client.rpush("jobs", "coat", "hat"));
+        done.add("hat");
+
+        assertThatThrownBy(() -> done.check().inOrderPerKey("jobs")).hasMessageContaining("no two messages");
+    }
+
+    @Test
+    void checkMayCompareNothingAfterAFaultAtAMoment(World world) {
+        Effects<String> accepted = world.effects("accepted");
+        world.faults().at("RPUSH").inject("lose-request");
+
+        assertThatThrownBy(() -> ask(client -> client.rpush("jobs", "coat")))
+                .isInstanceOf(JedisConnectionException.class);
+
+        assertThat(done.check().happenedOnceFor(accepted).isValid()).isTrue();
+        assertThat(world.check().isValid()).isTrue();
     }
 
     @Test

@@ -152,7 +152,7 @@ public final class RocketMqCluster extends ForwardingCluster {
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken
-     * @throws IllegalStateException if a group has no master
+     * @throws IllegalStateException if a group has no master, or if no client has sent a message
      */
     @Override
     public CheckResult check() {

@@ -242,7 +242,8 @@ class CheckTest {
                 assertThatThrownBy(() -> shipped.check().inOrderPerKey("orders"))
                         .hasMessageStartingWith("reordered-effect");
             } else {
-                assertThat(shipped.check().inOrderPerKey("orders").isValid()).isTrue();
+                assertThatThrownBy(() -> shipped.check().inOrderPerKey("orders"))
+                        .hasMessageContaining("no two messages");
             }
         }
     }

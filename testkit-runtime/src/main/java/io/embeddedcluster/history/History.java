@@ -42,13 +42,17 @@ public interface History {
      * example, a duplicate of a producer without idempotence.
      *
      * @throws AssertionError if there is a finding; the message has one line for each finding
-     * @throws IllegalStateException if the nodes do not record
+     * @throws IllegalStateException if the nodes do not record, or have recorded no operation
      */
     default void requireNoFindings() {
 
         List<Finding> findings = findings();
         if (!findings.isEmpty()) {
             throw new AssertionError(findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
+        }
+        if (operations().isEmpty()) {
+            throw new IllegalStateException("the check has compared nothing, because the history has no operation"
+                    + " (expected: a history that starts before the clients work)");
         }
     }
 }

@@ -69,9 +69,13 @@ final class Checker {
             return "the history has reached its memory limit. The first "
                     + history.calls().size() + " calls are linearizable, but later calls were not recorded.";
         }
-        return history.calls().stream().anyMatch(Call::hasReturned)
-                ? ""
-                : "no call has succeeded, so there is nothing to check. The history has "
-                        + Stories.count(history.calls());
+        if (history.calls().stream().anyMatch(call -> call.hasReturned() && call.hasResult())) {
+            return "";
+        }
+        return (history.calls().stream().anyMatch(Call::hasReturned)
+                        ? "no call has returned a result, as a read does"
+                        : "no call has succeeded")
+                + ", so there is nothing to check. The history has "
+                + Stories.count(history.calls());
     }
 }

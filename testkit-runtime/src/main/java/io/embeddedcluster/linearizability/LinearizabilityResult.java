@@ -15,7 +15,7 @@ public record LinearizabilityResult(Status status, String story) {
         VALID,
         /** No order of the calls explains all results. */
         INVALID,
-        /** The check has reached a limit, or no call has returned. */
+        /** The check has reached a limit, or no call has returned a result. */
         UNKNOWN
     }
 

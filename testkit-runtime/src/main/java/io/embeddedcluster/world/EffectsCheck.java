@@ -7,12 +7,12 @@ import java.util.function.Function;
 /**
  * Compares {@link Effects} with their causes: other effects, the records of Kafka topics, or the jobs of Redis lists and streams. A check looks at
  * the present state, and does not wait for the application. A message that was sent again for lack of a confirmation needs no second effect. Equal causes
- * that one client has sent separately need one effect each. If a fault came between them, the result can be unknown. An empty topic or queue needs no effects.
+ * that one client has sent separately need one effect each. If a fault came between them, the result can be unknown.
  *
  * <p>A check of topics covers all their records, also those of earlier tests. The other checks cover what has happened since the world began.
  *
  * <p>Each check throws a {@link io.embeddedcluster.check.CheckFailedError} that names the effect and the reason. It throws a {@link
- * ClusterStateException} if the result is unknown. It throws an {@link IllegalArgumentException} unless exactly one cluster has all the topics or
+ * ClusterStateException} if the result is unknown, or if it has nothing to compare: no cause, or no two effects with an order. It throws an {@link IllegalArgumentException} unless exactly one cluster has all the topics or
  * queues.
  *
  * <p>Only the testkit implements this interface. Threading: any thread.

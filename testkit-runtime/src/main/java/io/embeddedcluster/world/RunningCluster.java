@@ -41,7 +41,8 @@ public interface RunningCluster extends AutoCloseable {
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken
-     * @throws ClusterStateException if the check cannot ask a node that it needs
+     * @throws ClusterStateException if the check cannot ask a node that it needs, or has nothing to compare because no client has written
+     * @throws UnsupportedOperationException if the testkit knows no promises of these servers, as behind a link
      */
     CheckResult check();
 

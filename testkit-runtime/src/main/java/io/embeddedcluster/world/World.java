@@ -103,10 +103,10 @@ public interface World extends AutoCloseable {
     String toxiproxyUrl();
 
     /**
-     * Runs the check of each cluster, and of each link that knows messages.
+     * Runs the check of each cluster that has one, and fails if an instance of an application has died.
      *
      * @throws io.embeddedcluster.check.CheckFailedError if a cluster has broken a promise; its result has the anomalies of all clusters
-     * @throws ClusterStateException if no promise is known to be broken, but a check cannot ask a node that it needs
+     * @throws ClusterStateException if no promise is known to be broken, but a check cannot ask a node that it needs; or if no check has compared anything
      */
     CheckResult check();
 

@@ -111,6 +111,14 @@ class LimitsTest {
     }
 
     @Test
+    void writesAloneAreNothingToCheck() {
+        register.write(1, () -> {});
+        register.write(2, () -> {});
+
+        assertThatThrownBy(register::check).hasMessageContaining("no call has returned a result");
+    }
+
+    @Test
     void aResultOfNullIsWrong() {
         register.read(() -> null);
 

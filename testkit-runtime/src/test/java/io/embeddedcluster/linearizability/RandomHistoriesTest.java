@@ -40,7 +40,9 @@ class RandomHistoriesTest {
             boolean isValid = hasOrder(subject, recorded, Map.of(), new HashSet<>());
             Status expected = !isValid
                     ? Status.INVALID
-                    : calls.stream().anyMatch(Call::hasReturned) ? Status.VALID : Status.UNKNOWN;
+                    : calls.stream().anyMatch(call -> call.hasReturned() && call.hasResult())
+                            ? Status.VALID
+                            : Status.UNKNOWN;
 
             assertThat(clients.history.result(Duration.ofMinutes(1)).status())
                     .as("seed %d: %s", seed, calls)

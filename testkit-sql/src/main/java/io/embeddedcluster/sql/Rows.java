@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql;
 
+import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.engine.Login;
@@ -17,11 +18,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The committed rows of a query. Each call asks the server again, on a connection that no fault reaches. Threading: any thread but an event loop. */
 public final class Rows {
 
     private static final int QUERY_SECONDS = 30;
+    private static final Pattern ORDER_BY = Pattern.compile("(?i)\\border\\s+by\\b");
 
     private final JoinedWorld world;
     private final SqlEngine engine;
@@ -87,8 +90,15 @@ public final class Rows {
         return values().size();
     }
 
-    /** Returns the checks of these rows. The order of the query counts as the order of the effects. If the test calls no check, the test fails at its end. */
+    /** Returns the checks of these rows. The order of the query counts as the order of the effects, so {@code inOrderPerKey} refuses a query without {@code order by}. If the test calls no check, the test fails at its end. */
     public EffectsCheck<String> check() {
-        return world.checkOfStored("stored in " + table, this::values);
+        return world.checkOfStored("stored in " + table, guarantee -> {
+            if (guarantee == Guarantee.IN_ORDER_PER_KEY
+                    && !ORDER_BY.matcher(query).find()) {
+                throw new IllegalArgumentException(
+                        "query: \"" + query + "\" returns its rows in any order (expected: an order by)");
+            }
+            return values();
+        });
     }
 }

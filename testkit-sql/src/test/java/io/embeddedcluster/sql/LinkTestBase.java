@@ -98,4 +98,10 @@ abstract class LinkTestBase {
             client.connection.abort(Runnable::run);
         }
     }
+
+    List<String> unreadReasons() {
+        return JoinedWorld.of(world).members().stream()
+                .flatMap(member -> member.limits().unreadReason().stream())
+                .toList();
+    }
 }

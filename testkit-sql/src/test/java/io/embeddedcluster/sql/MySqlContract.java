@@ -63,10 +63,10 @@ abstract class MySqlContract extends LinkContract {
     }
 
     @Test
-    void compressedConnectionPassesAsBytesAndTheCheckSaysSo() {
+    void compressedConnectionPassesAsBytesAndTheLinkKnowsIt() {
         assertThat(withOrders(connect(db.jdbcUrl() + "&useCompression=true").outcomes(ORDER)))
                 .containsExactly("ok", "coat");
-        assertThat(world.check().summary()).contains("db: connections with compression pass as bytes");
+        assertThat(unreadReasons()).contains("connections with compression pass as bytes");
     }
 
     /** An administrator could still write. The first login of the new user has no TLS. */

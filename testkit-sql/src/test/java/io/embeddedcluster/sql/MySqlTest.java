@@ -15,11 +15,11 @@ class MySqlTest extends MySqlContract {
     }
 
     @Test
-    void requiredTlsPassesAsBytesAndTheCheckSaysSo() {
+    void requiredTlsPassesAsBytesAndTheLinkKnowsIt() {
         SqlLink secure = Sql.link(world, "secure", url + "&sslMode=REQUIRED", Server.USER, Server.PASSWORD);
 
         assertThat(withOrders(connect(secure.jdbcUrl()).outcomes(ORDER))).containsExactly("ok", "coat");
-        assertThat(world.check().summary()).contains("secure: connections with TLS pass as bytes");
+        assertThat(unreadReasons()).contains("connections with TLS pass as bytes");
     }
 
     @Test

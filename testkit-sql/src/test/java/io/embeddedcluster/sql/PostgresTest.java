@@ -142,17 +142,18 @@ class PostgresTest extends PostgresContract {
         admin.run(ORDER);
         assertThatThrownBy(() -> stored.check().happenedOnceFor(accepted))
                 .hasMessageContaining("was stored in orders twice");
+        assertThatThrownBy(() -> stored.check().inOrderPerKey("orders")).hasMessageContaining("expected: an order by");
         assertThatThrownBy(db.rows("select * from stock")::count).hasMessageContaining("expected: one column");
         assertThatThrownBy(db.rows("select id from nothing")::count)
                 .hasMessageContaining("the rows of nothing cannot be read");
     }
 
     @Test
-    void replicationPassesAsBytesAndTheCheckSaysSo() {
+    void replicationPassesAsBytesAndTheLinkKnowsIt() {
         Client reader =
                 connect(db.jdbcUrl() + "&replication=database&preferQueryMode=simple&assumeMinServerVersion=10");
 
         assertThat(reader.run("IDENTIFY_SYSTEM")).hasSize(1);
-        assertThat(world.check().summary()).contains("db: connections with replication pass as bytes");
+        assertThat(unreadReasons()).contains("connections with replication pass as bytes");
     }
 }

@@ -55,10 +55,23 @@ public final class ZeroMqLink extends ForwardingCluster {
         return faults;
     }
 
-    /** Counts and names the messages that the link has lost, doubled or reordered. ZeroMQ promises no delivery, so this check never fails. */
+    /** {@return one line that counts and names the messages that the link has lost, doubled or reordered} */
+    public String summary() {
+        engine.requireOpen();
+        return engine.summary();
+    }
+
+    /**
+     * Refuses, because ZeroMQ promises no delivery. Use {@link #summary}, or a check of {@link io.embeddedcluster.world.Effects}.
+     *
+     * @throws UnsupportedOperationException always
+     */
     @Override
     public CheckResult check() {
-        return super.check();
+        throw new UnsupportedOperationException(
+                "ZeroMQ promises no delivery, so a link has nothing to check (expected: summary() for the"
+                        + " counts of the link, or a check of effects, such as shipped.check().happenedOnceFor(\""
+                        + name() + "\"))");
     }
 
     @Override

@@ -73,11 +73,11 @@ abstract class LinkTestBase {
     }
 
     final String summary() {
-        return link.check().summary();
+        return link.summary();
     }
 
     final void awaitSummary(String part) {
-        link.await().until("the check says " + part, () -> summary().contains(part));
+        link.await().until("the summary says " + part, () -> summary().contains(part));
     }
 
     final void awaitEntries(String kind, int count) {

@@ -161,7 +161,7 @@ class MessageFaultsTest extends LinkTestBase {
     void effectsAreComparedWithAllMessagesThatReachTheLink() {
         try (World world = World.of(link)) {
             Effects<String> shipped = world.effects("shipped");
-            assertThat(shipped.check().atLeastOnce("feed").isValid()).isTrue();
+            assertThatThrownBy(() -> shipped.check().atLeastOnce("feed")).hasMessageContaining("compared nothing");
             link.faults().message().topic("coat").once().drop();
             link.faults().message().topic("hat").duplicate();
             connectWith("coat", "hat");
@@ -210,7 +210,7 @@ class MessageFaultsTest extends LinkTestBase {
             link.faults().message().topic("a").delay(Duration.ofMillis(20));
             connectWith("a", "b");
             shipped.add(receive(receiver));
-            assertThat(shipped.check().inOrderPerKey("feed").isValid()).isTrue();
+            assertThatThrownBy(() -> shipped.check().inOrderPerKey("feed")).hasMessageContaining("compared nothing");
 
             shipped.add(receive(receiver));
 

@@ -98,8 +98,7 @@ class RawBytesTest {
 
         expect(near, command("PONG", ""));
         assertThat(drop.timesFired()).isOne();
-        assertThat(link.check().summary())
-                .isEqualTo("messages at feed: 0 passed, 1 lost (\"gold|1\"), 0 doubled, 0 reordered");
+        assertThat(link.summary()).isEqualTo("messages at feed: 0 passed, 1 lost (\"gold|1\"), 0 doubled, 0 reordered");
     }
 
     @Test
@@ -148,7 +147,7 @@ class RawBytesTest {
 
         expect(far, beginning);
         assertThat(far.getInputStream().read()).isEqualTo(-1);
-        assertThat(link.check().summary()).contains("0 passed, 0 lost", LinkTestBase.MORE_MAY_BE_LOST);
+        assertThat(link.summary()).contains("0 passed, 0 lost", LinkTestBase.MORE_MAY_BE_LOST);
     }
 
     /** An empty command, a name beyond its command, a value of negative length, and reserved flags. */
@@ -170,7 +169,7 @@ class RawBytesTest {
 
         passes(near, far, header + "61");
 
-        assertThat(link.check().summary()).endsWith("because it has a message of more than 64 MiB");
+        assertThat(link.summary()).endsWith("because it has a message of more than 64 MiB");
     }
 
     /** HTTP, ZMTP 1.0 with a long identity, and ZMTP 2.0. */

@@ -43,7 +43,7 @@ class UnboundEndpointTest extends LinkTestBase {
                 expect(worker, "job-" + i);
             }
 
-            assertThat(late.check().summary()).endsWith("0 passed, 0 lost, 0 doubled, 0 reordered");
+            assertThat(late.summary()).endsWith("0 passed, 0 lost, 0 doubled, 0 reordered");
         }
     }
 

@@ -80,15 +80,17 @@ class ZeroMqLinkTest extends LinkTestBase {
             send(sender, "a", "b");
             shipped.add(receive(receiver));
 
-            assertThat(world.check().summary())
-                    .contains("at feed: 1 passed, 0 lost", "at outer: 1 passed, 1 lost (\"a\")");
+            assertThat(link.summary()).contains("at feed: 1 passed, 0 lost");
+            assertThat(outer.summary()).contains("at outer: 1 passed, 1 lost (\"a\")");
+            assertThatThrownBy(link::check).hasMessageContaining("nothing to check");
+            assertThatThrownBy(world::check).hasMessageContaining("compared nothing");
             assertThat(shipped.check().happenedOnceFor("feed").isValid()).isTrue();
             assertThatThrownBy(() -> shipped.check().happenedOnceFor("outer"))
                     .hasMessageContaining("\"a\" was never shipped");
             assertThatThrownBy(() -> ZeroMq.link(world, "outer", link.endpoint()))
                     .hasMessageStartingWith("link: \"outer\"");
         }
-        assertThatThrownBy(outer::check).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(outer::summary).isInstanceOf(IllegalStateException.class);
     }
 
     @Test

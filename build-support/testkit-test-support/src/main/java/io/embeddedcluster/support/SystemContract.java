@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Event;
@@ -110,6 +111,26 @@ public abstract class SystemContract<C extends RunningCluster> {
         return true;
     }
 
+    /** Only servers promise something. */
+    private void assertPromisesAreKept(Supplier<CheckResult> check) {
+        if (hasServers()) {
+            assertThat(check.get().isValid()).isTrue();
+        }
+    }
+
+    @Test
+    final void checkOfAnIdleClusterFailsUnlessTheTestkitRunsIt() {
+        try (C cluster = start();
+                World world = World.of(cluster)) {
+            assertThatThrownBy(cluster::check)
+                    .hasMessageContaining(hasServers() ? "compared nothing" : "nothing to check");
+            assertThatThrownBy(world::check).hasMessageContaining("compared nothing");
+            assertThat(JoinedWorld.of(world).checkEvenIfIdle().isValid()).isTrue();
+            cluster.history().start();
+            assertThatThrownBy(cluster.history()::requireNoFindings).hasMessageContaining("compared nothing");
+        }
+    }
+
     @Test
     final void eachKindOfAScheduleActsOrIsRefusedAndEachEventCanBeAwaited() {
         try (C cluster = start();
@@ -129,7 +150,7 @@ public abstract class SystemContract<C extends RunningCluster> {
             }
             cluster.await().isRecovered();
 
-            assertThat(cluster.check().isValid()).isTrue();
+            assertPromisesAreKept(cluster::check);
             assertThat(cluster.journal().entries())
                     .allMatch(entry -> Event.ofKind(entry.kind()).matches().test(entry));
         }
@@ -175,7 +196,7 @@ public abstract class SystemContract<C extends RunningCluster> {
                 cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(ClusterNode::start);
                 cluster.await().isRecovered();
             }
-            assertThat(cluster.check().isValid()).isTrue();
+            assertPromisesAreKept(cluster::check);
         }
     }
 
@@ -203,7 +224,7 @@ public abstract class SystemContract<C extends RunningCluster> {
                 }
                 cluster.await().until("the cluster confirms a value again", () -> client.append("between faults"));
             }
-            assertThat(cluster.check().isValid()).isTrue();
+            assertPromisesAreKept(cluster::check);
         }
     }
 
@@ -293,7 +314,7 @@ public abstract class SystemContract<C extends RunningCluster> {
             cluster.await().isRecovered();
 
             assertThat(client.stored()).contains("first", "second");
-            assertThat(cluster.check().isValid()).isTrue();
+            assertPromisesAreKept(cluster::check);
         }
     }
 
@@ -368,7 +389,7 @@ public abstract class SystemContract<C extends RunningCluster> {
             assertThat(found.orElseThrow())
                     .isInstanceOf(CheckFailedError.class)
                     .hasMessageStartingWith("doubled-effect: \"hasty-");
-            assertThat(world.check().isValid()).isTrue();
+            assertPromisesAreKept(world::check);
             world.report(folder.resolve("run.html"));
             assertThat(folder.resolve("run.html"))
                     .content(StandardCharsets.UTF_8)
@@ -412,7 +433,7 @@ public abstract class SystemContract<C extends RunningCluster> {
                                 "the cluster confirms a value after " + faultType,
                                 () -> client.append("between faults"));
             }
-            assertThat(world.check().isValid()).isTrue();
+            assertPromisesAreKept(world::check);
         }
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.toy;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -124,6 +125,9 @@ final class ToyEngine extends LiveEngine {
                 .filter(put -> !stored.contains(put))
                 .map(put -> new Anomaly("lost-write", put))
                 .toList();
-        return new CheckResult(lost, answered.size() + " values");
+        return NothingComparedException.unless(
+                !answered.isEmpty(),
+                new CheckResult(lost, answered.size() + " values"),
+                "no node has confirmed a value");
     }
 }

@@ -68,7 +68,7 @@ class ToyTest {
             assertThatThrownBy(() -> ask(leader, "PUT scarf green")).isInstanceOf(SocketTimeoutException.class);
             assertThat(split.timesFired()).isPositive();
         }
-        assertThat(toy.check().isValid()).isTrue();
+        assertThatThrownBy(toy::check).hasMessageContaining("no node has confirmed a value");
     }
 
     @Test
@@ -78,7 +78,7 @@ class ToyTest {
             assertThat(loop.obey("leader").line()).startsWith("ok toy-");
             assertThat(loop.obey("kill toy-2").line()).isEqualTo("ok");
             assertThat(loop.obey("status").line()).isEqualTo("ok toy-1=up toy-2=down toy-3=up faults=0");
-            assertThat(loop.obey("check").line()).isEqualTo("ok 0 values");
+            assertThat(loop.obey("check").line()).startsWith("error the check has compared nothing");
             Path page = directory.resolve("a run.html");
             assertThat(loop.obey("report " + page).line()).isEqualTo("ok " + page);
             assertThat(page).content().startsWith("<!doctype html>");

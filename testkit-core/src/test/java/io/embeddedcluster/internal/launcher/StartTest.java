@@ -219,7 +219,8 @@ class StartTest {
                     .containsOnly(Duration.ofSeconds(6));
             assertThat(ask(in, out, "status")).isEqualTo("ok broker-1=up broker-2=up faults=0");
             assertThat(ask(in, out, "quorum-leader")).startsWith("error the quorum " + servers + " is outside");
-            assertThat(ask(in, out, "check")).isEqualTo("ok 1 partitions, 0 acknowledged batches, 0 quorum nodes");
+            assertThat(ask(in, out, "produce orders a coat")).startsWith("ok ");
+            assertThat(ask(in, out, "check")).isEqualTo("ok 1 partitions, 1 acknowledged batches, 0 quorum nodes");
             in.close();
             assertEnds(process, 0);
         }

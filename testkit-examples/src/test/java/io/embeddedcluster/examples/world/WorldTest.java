@@ -66,8 +66,6 @@ class WorldTest {
                 .extracting(JournalEntry::node)
                 .containsExactly("broker-1", "redis-1", "broker-1", "redis-1");
         assertThat(pauses).extracting(JournalEntry::clusterMillis).isSorted();
-        assertThat(world.check().summary())
-                .contains(kafka.check().summary(), redis.check().summary());
     }
 
     @Test

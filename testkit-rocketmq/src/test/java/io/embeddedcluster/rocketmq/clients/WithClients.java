@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.rocketmq.RocketMqCluster;
+import io.embeddedcluster.support.Promises;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ abstract class WithClients {
     void checkAndClose() {
         try (cluster) {
             shutdowns.forEach(Runnable::run);
-            cluster.check();
+            Promises.checkEvenIfIdle(cluster);
         }
     }
 

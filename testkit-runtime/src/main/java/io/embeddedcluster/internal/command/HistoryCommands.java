@@ -42,7 +42,7 @@ final class HistoryCommands {
 
     private String checkStrictly() {
         History history = history();
-        String summary = world.check().summary();
+        String summary = world.checkEvenIfIdle().summary();
         history.requireNoFindings();
         return summary;
     }

@@ -154,9 +154,23 @@ public final class CauseCheck {
         } else {
             causes.keySet().forEach(this::missing);
             effects.forEach(this::count);
+            requireCause();
         }
         findings.sort(Comparator.comparing(Finding::status));
         return findings;
+    }
+
+    /** A cause without a confirmation needs no effect. */
+    private void requireCause() {
+        if (findings.isEmpty()
+                && causes.keySet().stream()
+                        .flatMap(name -> present(name).stream())
+                        .noneMatch(cause -> cause.origin().isConfirmed() || effects.containsKey(cause.name()))) {
+            throw new NothingComparedException(
+                    "the effects " + query.list()
+                            + " have had no cause since the test began (expected: a confirmed message that namedBy does not"
+                            + " leave out, or an entry in the list of causes; to show that nothing has happened, assert count())");
+        }
     }
 
     private void missing(String name) {
@@ -261,6 +275,10 @@ public final class CauseCheck {
                         cause.micros(),
                         work.effect().micros());
             }
+        }
+        if (findings.isEmpty() && furthest.size() == done.size()) {
+            throw new NothingComparedException("no two messages of one queue or key have had their effects in the list "
+                    + query.list() + " (expected: at least two such messages, and a wait for their effects)");
         }
     }
 

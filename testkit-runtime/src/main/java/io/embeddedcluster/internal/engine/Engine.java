@@ -194,8 +194,12 @@ public interface Engine extends AutoCloseable {
      * Compares what the nodes promised to clients with what the nodes have.
      *
      * @throws EngineException if the nodes that the check needs do not answer; the message names them and says what to do
+     * @throws io.embeddedcluster.internal.effect.NothingComparedException if the nodes have promised nothing
+     * @throws UnsupportedOperationException without the capability {@link NodeCapability#CHECK}
      */
-    CheckResult check();
+    default CheckResult check() {
+        throw new UnsupportedOperationException(name() + " has no promises to check");
+    }
 
     /** {@return whether the cluster is closed, or about to be closed} */
     boolean isClosed();

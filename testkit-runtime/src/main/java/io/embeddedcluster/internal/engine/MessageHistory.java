@@ -5,6 +5,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.queue.QueueCheck;
@@ -75,11 +76,15 @@ public abstract class MessageHistory extends EngineHistory implements MessageSou
      *
      * @param kinds as for {@link #withCauses}
      */
-    protected final CheckResult resultOf(String summary, List<Finding> findings, Set<String> kinds) {
+    protected final CheckResult resultOf(
+            boolean hasMessages, String summary, List<Finding> findings, Set<String> kinds) {
         List<Finding> broken = findings.stream()
                 .filter(finding -> finding.status() == Finding.Status.BROKEN)
                 .toList();
-        return FindingsResult.add(new CheckResult(List.of(), summary), withCauses(broken, kinds), engine.name());
+        return NothingComparedException.unless(
+                hasMessages,
+                FindingsResult.add(new CheckResult(List.of(), summary), withCauses(broken, kinds), engine.name()),
+                "no broker has stored a message (expected: a client that sends to this cluster before the check)");
     }
 
     @Override

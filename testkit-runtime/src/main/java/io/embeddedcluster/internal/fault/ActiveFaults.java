@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -22,6 +24,7 @@ public final class ActiveFaults {
     private final UnfiredFaults unfired;
     private final List<CountDownLatch> actions = new CopyOnWriteArrayList<>();
     private volatile boolean needsLastCall;
+    private volatile boolean hasMetMoment;
 
     /** Begins without faults. */
     public ActiveFaults(Engine engine) {
@@ -137,6 +140,27 @@ public final class ActiveFaults {
     public void noteAction(CountDownLatch end) {
         actions.removeIf(earlier -> earlier.getCount() == 0);
         actions.add(end);
+        hasMetMoment = true;
+    }
+
+    /** Forgets that a fault at a moment has fired, because its test has ended. */
+    public void forgetMoments() {
+        hasMetMoment = false;
+    }
+
+    /**
+     * Runs a check that the test has asked for. After a fault at a moment, the check may compare nothing: a correct application can
+     * refuse its only order. An exploration has seen in its runs without faults that the check compares something.
+     */
+    public CheckResult check(Supplier<CheckResult> check) {
+        try {
+            return check.get();
+        } catch (NothingComparedException nothing) {
+            if (hasMetMoment) {
+                return nothing.asResult();
+            }
+            throw nothing;
+        }
     }
 
     /** {@return whether a fault at a moment acts at present} */

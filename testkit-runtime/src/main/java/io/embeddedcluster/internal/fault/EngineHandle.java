@@ -70,7 +70,7 @@ public class EngineHandle implements RunningCluster {
     @Override
     public final CheckResult check() {
         engine.requireOpen(NodeCapability.CHECK, "a check");
-        CheckResult result = engine.check();
+        CheckResult result = active.check(engine::check);
         if (!result.isValid()) {
             throw new CheckFailedError(result, result.anomalies().get(0) + "\n" + describe());
         }

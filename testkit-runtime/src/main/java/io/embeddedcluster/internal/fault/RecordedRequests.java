@@ -5,25 +5,30 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.fault.SeenRequest;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps the newest of the reported requests. Threading: any thread. */
+/** Keeps the reported requests. Threading: any thread. */
 final class RecordedRequests {
 
-    private static final int CAPACITY = 100_000;
+    static final int CAPACITY = 100_000;
 
-    private final Deque<SeenRequest> requests = new ArrayDeque<>();
+    private final List<SeenRequest> requests = new ArrayList<>();
+    private boolean isComplete = true;
 
     synchronized void add(SeenRequest request) {
-        if (requests.size() == CAPACITY) {
-            requests.removeFirst();
+        isComplete = requests.size() < CAPACITY;
+        if (isComplete) {
+            requests.add(request);
         }
-        requests.addLast(request);
     }
 
-    private synchronized List<SeenRequest> all() {
+    /** A part of the requests would let a test pass that asserts the absence of a request. */
+    synchronized List<SeenRequest> all() {
+        if (!isComplete) {
+            throw new IllegalStateException("the log has more than " + CAPACITY
+                    + " requests (expected: a narrower choice, such as one topic, or a log that closes earlier)");
+        }
         return List.copyOf(requests);
     }
 

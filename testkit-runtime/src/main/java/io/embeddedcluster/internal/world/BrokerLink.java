@@ -1,11 +1,8 @@
 package io.embeddedcluster.internal.world;
 
-import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
-import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.process.ClientRelay;
 import io.embeddedcluster.internal.fault.EngineHandle;
@@ -16,12 +13,9 @@ import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The protocol of a link that stands for a whole broker in another process. Such a link has the faults of requests and connections.
@@ -61,18 +55,7 @@ public record BrokerLink(
                     .findFirst()
                     .orElseThrow();
             LinkEngine engine =
-                    new LinkEngine(name, Relay.resolveUpstream(server), LiveNodes.seedFor(seed), this::relayOrBytes) {
-                        @Override
-                        public Set<Capability> capabilities() {
-                            return Stream.concat(super.capabilities().stream(), Stream.of(NodeCapability.CHECK))
-                                    .collect(Collectors.toSet());
-                        }
-
-                        @Override
-                        public CheckResult check() {
-                            return new CheckResult(List.of(), name + ": a link cannot look into its broker");
-                        }
-                    };
+                    new LinkEngine(name, Relay.resolveUpstream(server), LiveNodes.seedFor(seed), this::relayOrBytes);
             return RunningClusters.add(new EngineHandle(
                     engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
                         private final SystemAdapter linked =

@@ -8,6 +8,8 @@ import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceProcess;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -47,8 +49,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -300,14 +302,14 @@ public final class JoinedWorld implements World {
         return effects;
     }
 
-    /** {@return the checks of effects that a store has, such as the rows of a table} Each check reads them again. */
-    public EffectsCheck<String> checkOfStored(String name, Supplier<List<String>> values) {
+    /** {@return the checks of effects that a store has, such as the rows of a table} Each check reads them again, for its guarantee. */
+    public EffectsCheck<String> checkOfStored(String name, Function<Guarantee, List<String>> values) {
         return new WorldEffects<String>(
                         name,
                         this::members,
                         timeline,
                         beginMicros,
-                        any -> values.get().size())
+                        any -> values.apply(Guarantee.AT_LEAST_ONCE).size())
                 .check(values);
     }
 
@@ -368,33 +370,42 @@ public final class JoinedWorld implements World {
         }
     }
 
-    /** {@return the applications, the clusters, and the links that have a check} */
+    /** {@return the applications, and then the clusters that have a check} */
     private List<RunningCluster> checked() {
-        return Stream.of(
-                        links().stream().filter(JoinedWorld::isApplication),
-                        clusters().stream(),
-                        links().stream()
-                                .filter(link -> !isApplication(link)
-                                        && ClusterParts.of(link)
-                                                .engine()
-                                                .capabilities()
-                                                .contains(NodeCapability.CHECK)))
-                .flatMap(part -> part)
+        return Stream.concat(links().stream().filter(JoinedWorld::isApplication), clusters().stream())
+                .filter(member ->
+                        ClusterParts.of(member).engine().capabilities().contains(NodeCapability.CHECK))
                 .toList();
     }
 
-    /** A cluster without a result does not hide the broken promise of another cluster. */
     @Override
     public CheckResult check() {
+        return clusters.get(0).active().check(this::checkMembers);
+    }
+
+    /** As {@link #check}, for a check that the test has not asked for. It passes if all clusters are idle. */
+    public CheckResult checkEvenIfIdle() {
+        try {
+            return checkMembers();
+        } catch (NothingComparedException nothing) {
+            return nothing.asResult();
+        }
+    }
+
+    /** A cluster without a result does not hide the broken promise of another cluster. */
+    private CheckResult checkMembers() {
         List<CheckResult> results = new ArrayList<>();
         List<CheckFailedError> failures = new ArrayList<>();
         List<ClusterStateException> unknown = new ArrayList<>();
+        List<NothingComparedException> idle = new ArrayList<>();
         for (RunningCluster cluster : checked()) {
             try {
                 results.add(cluster.check());
             } catch (CheckFailedError failure) {
                 failures.add(failure);
                 results.add(failure.result());
+            } catch (NothingComparedException nothing) {
+                idle.add(nothing);
             } catch (ClusterStateException reason) {
                 unknown.add(reason);
             }
@@ -411,6 +422,12 @@ public final class JoinedWorld implements World {
         }
         if (!unknown.isEmpty()) {
             throw unknown.get(0);
+        }
+        if (results.isEmpty()) {
+            throw idle.stream()
+                    .findFirst()
+                    .orElseGet(() -> new NothingComparedException(
+                            "the testkit knows no promises of these servers (expected: a check of effects)"));
         }
         return all;
     }

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.world;
 
-import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -112,11 +111,6 @@ class LinkEngine extends LiveEngine {
     @Override
     public boolean forwardsTo(String address) {
         return address.endsWith(":" + service.getPort());
-    }
-
-    @Override
-    public CheckResult check() {
-        throw new UnsupportedOperationException("a link promises nothing");
     }
 
     private final class Forwarder implements NodeProgram {

@@ -119,11 +119,11 @@ final class WorldEffects<T> implements Effects<T> {
 
     @Override
     public EffectsCheck<T> check() {
-        return check(List::of);
+        return check(guarantee -> List.of());
     }
 
     /** @param stored further effects, whose times are unknown */
-    EffectsCheck<T> check(Supplier<List<String>> stored) {
+    EffectsCheck<T> check(Function<Guarantee, List<String>> stored) {
         return new Checks(Optional.empty(), log.unusedChecks().add(name), stored);
     }
 
@@ -136,12 +136,12 @@ final class WorldEffects<T> implements Effects<T> {
 
         private final Optional<Function<Message, Optional<String>>> naming;
         private final Runnable markAsUsed;
-        private final Supplier<List<String>> stored;
+        private final Function<Guarantee, List<String>> stored;
 
         Checks(
                 Optional<Function<Message, Optional<String>>> naming,
                 Runnable markAsUsed,
-                Supplier<List<String>> stored) {
+                Function<Guarantee, List<String>> stored) {
             this.stored = stored;
             this.naming = naming;
             this.markAsUsed = markAsUsed;
@@ -192,13 +192,13 @@ final class WorldEffects<T> implements Effects<T> {
                     new EffectQuery(name, guarantee, beginMicros, clock.tick(), FaultTimes.of(timeline::entries));
             return result(
                     "the effects " + causes.name(),
-                    effects -> CauseCheck.ofList(query, causes.name(), withStored(effects)));
+                    effects -> CauseCheck.ofList(query, causes.name(), withStored(guarantee, effects)));
         }
 
-        private List<ReportedEffect> withStored(List<ReportedEffect> reported) {
+        private List<ReportedEffect> withStored(Guarantee guarantee, List<ReportedEffect> reported) {
             return Stream.concat(
                             reported.stream(),
-                            stored.get().stream()
+                            stored.apply(guarantee).stream()
                                     .map(value -> new ReportedEffect(
                                             ReportedEffect.STORE, name, RecordText.of(value), clock.tick())))
                     .toList();
@@ -209,6 +209,7 @@ final class WorldEffects<T> implements Effects<T> {
             List<String> sources =
                     Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
             return result(String.join(", ", sources), effects -> {
+                List<ReportedEffect> all = withStored(guarantee, effects);
                 // Only now is a fault over. A server that is down cannot name its topics.
                 ClusterParts owner = ownerOf(sources);
                 EventJournal ownersClock = owner.engine().journal();
@@ -219,7 +220,7 @@ final class WorldEffects<T> implements Effects<T> {
                         ownersClock.tick(),
                         new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
 
-                List<ReportedEffect> converted = withStored(effects).stream()
+                List<ReportedEffect> converted = all.stream()
                         .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))
                         .toList();
                 return timeline.onOwnClock(
@@ -254,8 +255,10 @@ final class WorldEffects<T> implements Effects<T> {
     }
 
     private CheckResult result(String causes, Function<List<ReportedEffect>, List<Finding>> check) {
-        List<Finding> findings = log.check(name, effects -> withFaults(check.apply(effects)));
-        return FindingsResult.ofEffects(count() + " effects " + name + " for " + causes, findings);
+        return members.get().get(0).active().check(() -> {
+            List<Finding> findings = log.check(name, effects -> withFaults(check.apply(effects)));
+            return FindingsResult.ofEffects(count() + " effects " + name + " for " + causes, findings);
+        });
     }
 
     /** If a system names no causes, they are the faults of all systems during the story. */

@@ -56,7 +56,7 @@ class ForeignClientsTest {
 
         pull.assertReceives(large, "sock  blue", "sock  blue", "coat", "scarf green");
         assertThat(faults).allMatch(fault -> fault.timesFired() == 1);
-        assertThat(link.check().summary())
+        assertThat(link.summary())
                 .isEqualTo(
                         "messages at feed: 4 passed, 1 lost (\"hat|red\"), 1 doubled (\"sock||blue\"), 1 reordered (\"scarf|green\")");
     }
@@ -166,7 +166,7 @@ class ForeignClientsTest {
             link.await().until("the cut holds data back", () -> cut.timesFired() > 0);
         }
         pull.assertReceives("hat");
-        assertThat(link.check().summary()).contains("cannot count");
+        assertThat(link.summary()).contains("cannot count");
     }
 
     private long handshakeCount() {

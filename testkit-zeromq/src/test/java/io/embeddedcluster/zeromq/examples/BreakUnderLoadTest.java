@@ -81,7 +81,7 @@ class BreakUnderLoadTest {
         assertThat(named(link, "lost-message")).isEqualTo(missing());
         assertThat(named(link, "duplicate-message")).isEqualTo(doubled);
         assertThat(named(link, "reordered-message")).containsExactlyInAnyOrderElementsOf(reordered);
-        assertThat(link.check().summary())
+        assertThat(link.summary())
                 .contains(
                         seen.size() + " passed, " + missing().size() + " lost",
                         ", " + doubled.size() + " doubled",
@@ -94,7 +94,7 @@ class BreakUnderLoadTest {
         Fault drop = link.faults().message().drop();
 
         ORDERS.forEach(shop::send);
-        link.await().until("all orders are lost", () -> link.check().summary().contains(" 5000 lost"));
+        link.await().until("all orders are lost", () -> link.summary().contains(" 5000 lost"));
 
         assertThat(drop.timesFired()).isEqualTo(ORDERS.size());
         assertThat(named(link, "lost-message")).isEqualTo(ORDERS.subList(0, 1_000));
@@ -122,8 +122,7 @@ class BreakUnderLoadTest {
         List<String> lost = named(link, "lost-message");
         lost.removeIf("end"::equals);
         assertThat(missing()).startsWith(lost.toArray(String[]::new));
-        assertThat(link.check().summary())
-                .contains(" lost (\"order-2500\"", "0 doubled, 0 reordered", "more may be lost");
+        assertThat(link.summary()).contains(" lost (\"order-2500\"", "0 doubled, 0 reordered", "more may be lost");
     }
 
     private List<String> receive() {

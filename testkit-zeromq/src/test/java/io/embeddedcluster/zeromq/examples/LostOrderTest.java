@@ -35,9 +35,7 @@ class LostOrderTest {
             shop.send("a hat");
 
             assertEquals("a hat", shipper.recvStr());
-            assertEquals(
-                    "messages at zeromq: 1 passed, 1 lost (\"a coat\"), 0 doubled, 0 reordered",
-                    link.check().summary());
+            assertEquals("messages at zeromq: 1 passed, 1 lost (\"a coat\"), 0 doubled, 0 reordered", link.summary());
         }
     }
 }

@@ -39,7 +39,7 @@ class InjectionTest {
             sender.send("b");
 
             assertThat(receiver.recvStr()).isEqualTo("b");
-            assertThat(link.check().summary()).startsWith("messages at feed: 1 passed, 1 lost (\"a\")");
+            assertThat(link.summary()).startsWith("messages at feed: 1 passed, 1 lost (\"a\")");
         }
     }
 }

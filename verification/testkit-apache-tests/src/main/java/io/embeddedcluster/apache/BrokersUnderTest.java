@@ -5,6 +5,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -87,6 +88,8 @@ public final class BrokersUnderTest implements AutoCloseable {
         CheckResult result;
         try {
             result = cluster.check();
+        } catch (NothingComparedException idle) {
+            return true; // some tests write no record
         } catch (TestkitException e) {
             return false; // says that a leader is missing
         }

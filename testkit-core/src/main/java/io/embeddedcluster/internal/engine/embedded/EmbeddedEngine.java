@@ -267,8 +267,10 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public CheckResult check() {
-        CheckResult result = new ClusterCheck(RunningTruth.of(running)).result();
-        return history.isRecording() ? FindingsResult.add(result, history.findingsOfCheck(), "Kafka") : result;
+        return new ClusterCheck(RunningTruth.of(running))
+                .result(result -> history.isRecording()
+                        ? FindingsResult.add(result, history.findingsOfCheck(), "Kafka")
+                        : result);
     }
 
     @Override

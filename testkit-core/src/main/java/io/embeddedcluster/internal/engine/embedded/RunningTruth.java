@@ -22,6 +22,12 @@ record RunningTruth(EmbeddedNodes running, BrokerLogs logs) implements ClusterTr
     }
 
     @Override
+    public boolean hasOtherWork() {
+        return running.recording().hasQuorumClients()
+                || !running.recording().operations().isEmpty();
+    }
+
+    @Override
     public List<Throwable> defects() {
         return running.live().defects();
     }

@@ -1,10 +1,8 @@
 package io.embeddedcluster.internal.engine.existing;
 
-import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.AdminEngine;
@@ -141,11 +139,6 @@ final class ExistingEngine extends AdminEngine {
     @Override
     public Ensemble ensemble() {
         throw lacks(KafkaCapability.ZOOKEEPER);
-    }
-
-    @Override
-    public CheckResult check() {
-        throw lacks(NodeCapability.CHECK);
     }
 
     /** Deletes the topics of the test. */

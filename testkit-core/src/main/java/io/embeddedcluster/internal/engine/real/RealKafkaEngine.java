@@ -217,7 +217,7 @@ final class RealKafkaEngine extends AdminEngine {
 
     @Override
     public CheckResult check() {
-        return new ClusterCheck(new RealTruth(servers, topics())).result();
+        return new ClusterCheck(new RealTruth(servers, topics())).result(result -> result);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.judge.check;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Checks everything that a cluster has promised to its clients. Threading: any thread except event loops. */
@@ -33,12 +35,15 @@ public final class ClusterCheck {
     /**
      * Compares the promises to clients with the state of the nodes.
      *
+     * @param withHistory adds the findings of the history
      * @throws EngineException if a node that the check needs does not answer
+     * @throws NothingComparedException if no client has used the cluster
      */
-    public CheckResult result() {
+    public CheckResult result(UnaryOperator<CheckResult> withHistory) {
         List<Anomaly> anomalies = new ArrayList<>();
         List<String> losses = new ArrayList<>();
         int partitions = 0;
+        boolean hasRecords = truth.ledger().size() > 0;
         // Reads the promises first. Otherwise an acknowledgement by a new leader, after the metadata was read, would
         // look like a loss.
         SortedMap<String, SortedMap<Integer, List<AcknowledgedBatch>>> promised =
@@ -55,6 +60,8 @@ public final class ClusterCheck {
                                 .getOrDefault(partition.partition(), List.of()));
                 if (known.isPresent()) {
                     partitions++;
+                    hasRecords |= known.get().leader().highWatermark() > 0
+                            || !known.get().leader().batches().isEmpty();
                     PartitionFindings found = PartitionChecker.check(known.get());
                     anomalies.addAll(found.anomalies());
                     found.allowedLosses()
@@ -75,7 +82,11 @@ public final class ClusterCheck {
         String summary = partitions + " partitions, " + truth.ledger().size() + " acknowledged batches, "
                 + ensemble.replicas().size() + " quorum nodes"
                 + losses.stream().map(loss -> "; " + loss).collect(Collectors.joining());
-        return new CheckResult(anomalies.subList(0, Math.min(anomalies.size(), CheckResult.MAX_ANOMALIES)), summary);
+        return NothingComparedException.unless(
+                hasRecords || truth.hasOtherWork(),
+                withHistory.apply(new CheckResult(
+                        anomalies.subList(0, Math.min(anomalies.size(), CheckResult.MAX_ANOMALIES)), summary)),
+                "no client has written a record or used ZooKeeper (expected: a client that works with this cluster before the check)");
     }
 
     // Without a broker, the check would compare nothing and find nothing.

@@ -11,6 +11,11 @@ public interface ClusterTruth {
     /** {@return whether the cluster has brokers, running or not} */
     boolean hasBrokers();
 
+    /** {@return whether the check has more than records: a client of a quorum node that it can read, or operations in a history} */
+    default boolean hasOtherWork() {
+        return false;
+    }
+
     /** {@return the exceptions that node code has thrown} */
     List<Throwable> defects();
 

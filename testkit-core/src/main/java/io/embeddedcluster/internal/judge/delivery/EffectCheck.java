@@ -5,6 +5,7 @@ import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.EqualMessages.Origin;
 import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.history.RecordText;
@@ -66,21 +67,48 @@ public final class EffectCheck {
      * Returns the reasons why the answer to a question is no, or unknown; the most serious first.
      *
      * @param evidence has the logs of the question's topics, and no others
+     * @throws NothingComparedException if no record needs an effect, or has a place in an order
      */
     public static List<Finding> of(
             EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
         EffectCheck check = new EffectCheck(question, evidence, nowMicros);
         boolean areAllMatched = check.match();
-        if (question.guarantee() == Guarantee.IN_ORDER_PER_KEY) {
-            check.order();
+        boolean isOfOrder = question.guarantee() == Guarantee.IN_ORDER_PER_KEY;
+        boolean hasCompared;
+        if (isOfOrder) {
+            hasCompared = check.order();
         } else {
+            hasCompared = !check.effects.isEmpty() || check.hasAbortedRecord();
             if (areAllMatched) { // otherwise the test may name the effects in another way than this check does
                 check.missing();
                 check.missingOfDeleted();
             }
             check.effects.forEach(check::count);
         }
-        return check.findings.explainedBy(journal);
+        List<Finding> findings = check.findings.explainedBy(journal);
+        if (findings.isEmpty() && !hasCompared) {
+            throw check.nothingCompared(isOfOrder);
+        }
+        return findings;
+    }
+
+    /** Such a record must have no effect. */
+    private boolean hasAbortedRecord() {
+        return Stream.concat(
+                        records.values().stream().flatMap(List::stream).map(InputRecord::fate),
+                        deleted.byName().values().stream().flatMap(List::stream).map(Deleted::fate))
+                .anyMatch(BatchFate.ABORTED::equals);
+    }
+
+    private NothingComparedException nothingCompared(boolean isOfOrder) {
+        String topics = String.join(", ", question.topics());
+        return new NothingComparedException(
+                isOfOrder
+                        ? "no two records of " + topics + " with the same key have had their effects in the list "
+                                + question.list()
+                                + " (expected: at least two records with one key, and a wait for their effects; records without a key keep no order)"
+                        : "no record of " + topics + " needs an effect in the list " + question.list()
+                                + " (expected: a committed record that namedBy does not leave out; to show that nothing has happened, assert count())");
     }
 
     /** {@return whether each effect has a record} */
@@ -359,10 +387,15 @@ public final class EffectCheck {
 
     private record Done(InputRecord record, Effect effect, EqualMessages<InputRecord> equal, int effectCount) {}
 
-    /** A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions. */
-    private void order() {
+    /**
+     * A repeated effect does not count, because a consumer may get records again. Kafka keeps no order between partitions.
+     *
+     * @return whether two effects had an order to compare
+     */
+    private boolean order() {
         Map<List<Object>, Done> furthest = new HashMap<>();
-        for (Done done : firstEffectsOfKeys()) {
+        List<Done> all = firstEffectsOfKeys();
+        for (Done done : all) {
             Done ahead = furthest.get(lane(done.record()));
             if (ahead == null || ahead.record().offset() < done.record().offset()) {
                 furthest.put(lane(done.record()), done);
@@ -374,6 +407,7 @@ public final class EffectCheck {
                         () -> unmatched(done.effect(), done.equal().doubt()));
             }
         }
+        return all.size() > furthest.size();
     }
 
     /** {@return the first effect of each record with a key, oldest first} */

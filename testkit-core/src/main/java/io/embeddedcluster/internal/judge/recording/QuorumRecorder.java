@@ -30,6 +30,7 @@ public final class QuorumRecorder implements ConnectionObserver {
     public QuorumRecorder(Recording recording, String node) {
         this.recording = recording;
         this.node = node;
+        recording.quorumClientConnects();
     }
 
     @Override

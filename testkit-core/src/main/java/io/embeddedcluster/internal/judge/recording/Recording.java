@@ -11,9 +11,20 @@ import java.util.function.LongSupplier;
 /** The operations of all clients of brokers and quorum nodes. Threading: any thread. */
 public final class Recording extends OperationRecording<KafkaOperation> {
 
+    private volatile boolean hasQuorumClients;
+
     /** Makes a recording that is off. */
     public Recording(LongSupplier clockMicros) {
         super(clockMicros);
+    }
+
+    void quorumClientConnects() {
+        hasQuorumClients = true;
+    }
+
+    /** {@return whether a client other than a broker has connected to a quorum node, also while the recording was off} */
+    public boolean hasQuorumClients() {
+        return hasQuorumClients;
     }
 
     @Override

@@ -6,9 +6,11 @@ import static io.embeddedcluster.internal.effect.Guarantee.IN_ORDER_PER_KEY;
 import static io.embeddedcluster.internal.judge.delivery.Past.batch;
 import static io.embeddedcluster.internal.judge.delivery.Past.idempotent;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.judge.operation.Assigned;
 import io.embeddedcluster.internal.judge.operation.Committed;
 import io.embeddedcluster.internal.judge.operation.Member;
@@ -33,10 +35,15 @@ class EffectCheckTest {
         return assertThat(Past.lines(findings)).singleElement().asString();
     }
 
+    private static void assertComparesNothing(Past past, Guarantee guarantee) {
+        assertThatThrownBy(() -> past.findings(guarantee)).isInstanceOf(NothingComparedException.class);
+    }
+
     @Test
     void eachRecordWithOneEffectPassesAllChecks() {
         for (Guarantee guarantee : Guarantee.values()) {
-            assertThat(orders("1", "2").ship("1", "2").findings(guarantee)).isEmpty();
+            assertThat(keyed("ann", "ann").ship("placed", "paid").findings(guarantee))
+                    .isEmpty();
         }
     }
 
@@ -102,7 +109,7 @@ class EffectCheckTest {
                 .contains("committed offset 1", "never gets it again");
         only(orders("1").takeOver("a", 1, -1).fetch("a", 1, 1).findings(EXACTLY_ONCE))
                 .contains("auto.offset.reset=latest");
-        assertThat(orders("1").findings(IN_ORDER_PER_KEY)).isEmpty();
+        assertComparesNothing(orders("1"), IN_ORDER_PER_KEY);
     }
 
     @Test
@@ -180,7 +187,7 @@ class EffectCheckTest {
                         .ship("1")
                         .findings(AT_LEAST_ONCE))
                 .isEmpty();
-        assertThat(new Past().refuse(batch("1")).findings(AT_LEAST_ONCE)).isEmpty();
+        assertComparesNothing(new Past().refuse(batch("1")), AT_LEAST_ONCE);
     }
 
     private static Past aborted() {
@@ -225,8 +232,7 @@ class EffectCheckTest {
         only(keyed("ann", "ann").ship("paid", "placed").findings(IN_ORDER_PER_KEY))
                 .startsWith("BROKEN reordered-effect")
                 .contains("the application has changed it");
-        assertThat(keyed("ann", "bob").ship("paid", "placed").findings(IN_ORDER_PER_KEY))
-                .isEmpty();
+        assertComparesNothing(keyed("ann", "bob").ship("paid", "placed"), IN_ORDER_PER_KEY);
         assertThat(keyed("ann", "ann").ship("placed", "paid", "placed").findings(IN_ORDER_PER_KEY))
                 .isEmpty();
     }

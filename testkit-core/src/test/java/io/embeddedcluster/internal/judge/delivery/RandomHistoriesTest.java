@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Committed;
 import io.embeddedcluster.internal.judge.operation.OffsetRead;
@@ -127,12 +128,19 @@ class RandomHistoriesTest {
                                     .allMatch(other -> !one.key().equals(other.key())
                                             || (orders.indexOf(one) < orders.indexOf(other))
                                                     == (shipped.indexOf(one) < shipped.indexOf(other))));
-            assertThat(Stream.of(Guarantee.values())
-                            .map(guarantee -> past.findings(guarantee).isEmpty()))
+            assertThat(Stream.of(Guarantee.values()).map(guarantee -> hasNoFindings(past, guarantee)))
                     .as("seed " + seed)
                     .containsExactly(once, atLeastOnce, inOrder);
             results.add(List.of(once, atLeastOnce, inOrder));
         }
         assertThat(results).hasSize(6);
+    }
+
+    private static boolean hasNoFindings(Past past, Guarantee guarantee) {
+        try {
+            return past.findings(guarantee).isEmpty();
+        } catch (NothingComparedException nothing) {
+            return true;
+        }
     }
 }

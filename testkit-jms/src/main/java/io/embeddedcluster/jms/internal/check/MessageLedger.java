@@ -64,6 +64,7 @@ public final class MessageLedger {
     private final Recent<String, Copy> byJmsId = new Recent<>();
     private final Recent<String, List<MessageStep>> preparedByXid = new Recent<>();
     private final AtomicLong confirmedCount = new AtomicLong();
+    private boolean hasMessages;
     private long forgottenMicros;
 
     /** Begins without messages. */
@@ -120,6 +121,7 @@ public final class MessageLedger {
     private void sent(QueueBook book, MessageStep step, Copy copy) {
         Map<String, String> fields = new LinkedHashMap<>(step.message().fields());
         fields.keySet().removeAll(TRACE_PROPERTIES);
+        hasMessages = true;
         book.sent(copy, RecordText.of(fields.toString()));
         byJmsId.put(copy.isMoved ? "" : copy.jmsId, copy);
         String destination = book.queue.destination();
@@ -271,6 +273,11 @@ public final class MessageLedger {
     /** {@return one line with the numbers of messages, and a story of each kind} */
     public synchronized String summary() {
         return confirmedCount + " confirmed messages, " + mishaps.summary();
+    }
+
+    /** {@return whether a message has reached a queue or a subscription} */
+    public synchronized boolean hasMessages() {
+        return hasMessages;
     }
 
     /** {@return how many messages a queue or a subscription has got} */

@@ -47,7 +47,7 @@ final class JmsHistory extends MessageHistory {
 
     CheckResult checkMessages() {
         ledger.compare(engine::stock);
-        return resultOf(ledger.summary(), ledger.findings(), CAUSES);
+        return resultOf(ledger.hasMessages(), ledger.summary(), ledger.findings(), CAUSES);
     }
 
     @Override

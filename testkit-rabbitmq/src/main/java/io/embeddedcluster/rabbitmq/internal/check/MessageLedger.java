@@ -58,6 +58,7 @@ public final class MessageLedger implements MessageWatcher {
     private final Map<String, Long> expiredCounts = new TreeMap<>();
 
     private long confirmedCount;
+    private boolean hasMessages;
 
     /** Begins without messages. */
     public MessageLedger(QueueLog log) {
@@ -70,6 +71,7 @@ public final class MessageLedger implements MessageWatcher {
 
     @Override
     public synchronized void published(Envelope message, Publisher publisher, List<QueueDefinition> queues) {
+        hasMessages |= !queues.isEmpty();
         for (QueueDefinition queue : queues) {
             if (deletedIds.get(queue.id()).isEmpty()) {
                 books.computeIfAbsent(queue.id(), id -> new QueueBook(queue))
@@ -321,6 +323,11 @@ public final class MessageLedger implements MessageWatcher {
     /** {@return how many messages have got a confirm} */
     public synchronized long confirmedCount() {
         return confirmedCount;
+    }
+
+    /** {@return whether a message has been routed to a queue} */
+    public synchronized boolean hasMessages() {
+        return hasMessages;
     }
 
     /** {@return the counts of each queue that has had a message, without exclusive queues and without queues that a node has named} */

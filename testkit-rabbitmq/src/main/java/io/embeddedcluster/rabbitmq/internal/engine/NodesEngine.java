@@ -6,6 +6,7 @@ import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.effect.MessageSources;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -322,7 +323,10 @@ public final class NodesEngine extends RabbitEngine {
         CheckResult result = new CheckResult(
                 anomalies.stream().limit(CheckResult.MAX_ANOMALIES).toList(),
                 history.ledger.confirmedCount() + " confirmed messages");
-        return FindingsResult.add(result, history.ledger.allowedLosses(), "RabbitMQ");
+        return NothingComparedException.unless(
+                history.ledger.hasMessages(),
+                FindingsResult.add(result, history.ledger.allowedLosses(), "RabbitMQ"),
+                "no message has reached a queue (expected: a client that publishes to this cluster before the check)");
     }
 
     /** A queue that a client deletes meanwhile has no leader, and owes nothing. */

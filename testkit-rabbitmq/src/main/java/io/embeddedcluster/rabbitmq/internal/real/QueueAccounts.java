@@ -2,6 +2,7 @@ package io.embeddedcluster.rabbitmq.internal.real;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.queue.Mishap;
 import io.embeddedcluster.rabbitmq.internal.engine.EngineChoice;
 import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
@@ -63,8 +64,14 @@ final class QueueAccounts {
         notes.add(
                 "engine " + EngineChoice.REAL
                         + " only counts the messages to the default exchange for the plain queues of the start, and does not look at order or duplicates");
-        return new CheckResult(
-                anomalies.stream().limit(CheckResult.MAX_ANOMALIES).toList(), String.join("; ", notes));
+        String summary = String.join("; ", notes);
+        return NothingComparedException.unless(
+                accounts.values().stream()
+                        .anyMatch(account ->
+                                account.confirmedCount() > 0 && account.doubt().isEmpty()),
+                new CheckResult(
+                        anomalies.stream().limit(CheckResult.MAX_ANOMALIES).toList(), summary),
+                "it could count the confirmed messages of no queue: " + summary);
     }
 
     /** Reads the confirms before the queue, and the deliveries after it. So a message that comes or goes in between does not look lost. */

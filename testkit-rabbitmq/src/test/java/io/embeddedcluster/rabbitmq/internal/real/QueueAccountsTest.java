@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
@@ -52,7 +53,7 @@ class QueueAccountsTest {
     @Test
     void classicQueueMayLoseATransientMessageAndAnyQueueAnExpiringMessage() {
         confirm(false, MessageProperties.NONE, PERSISTENT.with(Property.EXPIRATION, FieldValue.of("1")));
-        assertThat(check(0).isValid()).isTrue();
+        assertThatThrownBy(() -> check(0)).hasMessageContaining("compared nothing");
     }
 
     @Test
@@ -70,7 +71,8 @@ class QueueAccountsTest {
     void summaryNamesAQueueWhoseMessagesCanLeaveUnseen() {
         confirm(true, PERSISTENT);
         channel.requested(consume(true));
-        assertThat(check(0).isValid()).isTrue();
-        assertThat(check(0).summary()).startsWith("queue orders was not checked, because a consumer with automatic");
+        assertThatThrownBy(() -> check(0))
+                .hasMessageContainingAll(
+                        "compared nothing", "queue orders was not checked, because a consumer with automatic");
     }
 }

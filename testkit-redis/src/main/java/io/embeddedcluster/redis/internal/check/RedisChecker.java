@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.check;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.history.AcknowledgedWrite;
@@ -106,13 +107,17 @@ public final class RedisChecker {
         anomalies.addAll(doubleElections(ledger));
         List<String> remarks = new ArrayList<>();
         remarks.add(views.size() + " running servers");
-        remarks.add(writes.values().stream().mapToInt(List::size).sum() + " acknowledged writes");
+        int writeCount = writes.values().stream().mapToInt(List::size).sum();
+        remarks.add(writeCount + " acknowledged writes");
         addForgotten(remarks);
         compareReplicas(views, anomalies, remarks);
         addAllowed(losses, remarks);
-        return new CheckResult(
-                anomalies.subList(0, Math.min(anomalies.size(), CheckResult.MAX_ANOMALIES)),
-                String.join("; ", remarks));
+        return NothingComparedException.unless(
+                writeCount > 0 || !ledger.elections().isEmpty(),
+                new CheckResult(
+                        anomalies.subList(0, Math.min(anomalies.size(), CheckResult.MAX_ANOMALIES)),
+                        String.join("; ", remarks)),
+                "no server has acknowledged a write (expected: a client that writes to this cluster before the check)");
     }
 
     private void addForgotten(List<String> remarks) {

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.real;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
@@ -179,10 +180,14 @@ public final class RealRedisEngine extends ServersEngine {
                 }
             }
         }
-        return new CheckResult(
-                anomalies,
-                comparedCount + " replicas were compared with their masters; engine " + name()
-                        + " does not look for lost writes");
+        return NothingComparedException.unless(
+                comparedCount > 0,
+                new CheckResult(
+                        anomalies,
+                        comparedCount + " replicas were compared with their masters; engine " + name()
+                                + " does not look for lost writes"),
+                "engine " + name()
+                        + " compares only replicas with their masters (expected: a replica that has caught up)");
     }
 
     /** A key that expires during the comparison moves the offset, so it cannot count as a difference. */

@@ -253,6 +253,11 @@ public final class MessageLedger implements ClusterObserver {
                 : Optional.empty();
     }
 
+    /** {@return whether a master has stored a message} */
+    public synchronized boolean hasMessages() {
+        return !copies.isEmpty();
+    }
+
     /** {@return the numbers of the messages and of these findings, the stories of the losses, and the first story of each other name} */
     public synchronized String summary(List<Finding> findings) {
         long confirmedCount = copies.entrySet().stream()

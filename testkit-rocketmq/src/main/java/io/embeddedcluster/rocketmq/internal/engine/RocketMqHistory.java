@@ -76,7 +76,7 @@ final class RocketMqHistory extends MessageHistory implements ClusterObserver {
 
     CheckResult checkMessages() {
         List<Finding> all = compare(true);
-        return resultOf(ledger.summary(all), all, CAUSES);
+        return resultOf(ledger.hasMessages(), ledger.summary(all), all, CAUSES);
     }
 
     @Override

@@ -235,7 +235,7 @@ final class FaultExecution implements Run.Execution {
 
     private Optional<Thrown> brokenPromise() {
         try {
-            world.check();
+            world.checkEvenIfIdle();
             return Optional.empty();
         } catch (CheckFailedError failure) {
             return Optional.of(Thrown.byFinalCheck(failure));

@@ -213,7 +213,7 @@ public final class QuietRun extends Run {
 
     private void check(JoinedWorld world) throws Throwable {
         try {
-            world.check();
+            world.checkEvenIfIdle();
         } catch (CheckFailedError | ClusterStateException failure) {
             throw failed(failure);
         }

@@ -85,7 +85,7 @@ record ChaosRun(
                 faultCount = running.timesFired();
                 context.publishReportEntry("faults", String.valueOf(faultCount));
             }
-            world.check();
+            world.checkEvenIfIdle();
         } catch (Throwable failure) {
             failure.addSuppressed(
                     new Note("To repeat the same faults: @ChaosTest(runs = 1, seed = " + schedule.seed() + "L)"));

@@ -1,6 +1,5 @@
 package io.embeddedcluster.sql.internal.engine;
 
-import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.Capability;
@@ -157,18 +156,12 @@ public final class SqlEngine extends LiveEngine {
 
     @Override
     public Set<Capability> capabilities() {
-        return Set.of(
-                NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS, NodeCapability.CHECK);
+        return Set.of(NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS);
     }
 
     @Override
     public List<NodeControl> nodes() {
         return List.of(node);
-    }
-
-    @Override
-    public CheckResult check() {
-        return new CheckResult(List.of(), node.name() + ": " + unreadReason().orElse("no connection passes as bytes"));
     }
 
     @Override

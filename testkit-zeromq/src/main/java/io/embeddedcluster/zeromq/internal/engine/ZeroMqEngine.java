@@ -1,6 +1,5 @@
 package io.embeddedcluster.zeromq.internal.engine;
 
-import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
@@ -125,8 +124,7 @@ public final class ZeroMqEngine extends LiveEngine {
 
     @Override
     public Set<Capability> capabilities() {
-        return Set.of(
-                NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS, NodeCapability.CHECK);
+        return Set.of(NodeCapability.LINK_FAULTS, NodeCapability.REQUEST_FAULTS, NodeCapability.EVENTS);
     }
 
     @Override
@@ -134,9 +132,9 @@ public final class ZeroMqEngine extends LiveEngine {
         return List.of(node);
     }
 
-    @Override
-    public CheckResult check() {
-        return new CheckResult(List.of(), history.ledger().summary());
+    /** {@return what has become of the messages, in one line} */
+    public String summary() {
+        return history.ledger().summary();
     }
 
     @Override

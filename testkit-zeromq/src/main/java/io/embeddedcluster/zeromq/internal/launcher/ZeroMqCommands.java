@@ -18,6 +18,7 @@ record ZeroMqCommands(ZeroMqLink link) {
 
     CommandTable table() {
         CommandTable commands = new CommandTable("command");
+        commands.ask("summary", 0, words -> link.summary());
         add(commands, "drop-message", ZeroMqMessageFaults::drop);
         add(commands, "duplicate-message", ZeroMqMessageFaults::duplicate);
         add(commands, "cut-message", ZeroMqMessageFaults::cut);

@@ -55,7 +55,7 @@ class ZeroMqProgramTest {
         assertThat(caller.recvStr()).isEqualTo("hat");
         assertThat(caller.recvStr()).isEqualTo("hat");
 
-        assertThat(program.ask("check")).startsWith("ok ").contains("3 passed, 1 lost", "1 doubled", "1 reordered");
+        assertThat(program.ask("summary")).startsWith("ok ").contains("3 passed, 1 lost", "1 doubled", "1 reordered");
         assertThat(program.ask("findings")).contains("lost-message", "duplicate-message", "reordered-message");
         assertThat(program.ask("check-strictly")).startsWith("error ").contains("coat");
         assertThat(program.end()).isZero();
@@ -90,7 +90,7 @@ class ZeroMqProgramTest {
         publisher.send("coat");
 
         assertThat(publisher.recvStr()).isEqualTo("\0");
-        assertThat(program.ask("check")).contains("0 passed, 1 lost");
+        assertThat(program.ask("summary")).contains("0 passed, 1 lost");
     }
 
     @Test

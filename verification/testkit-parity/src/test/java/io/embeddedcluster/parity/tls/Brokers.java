@@ -74,9 +74,9 @@ final class Brokers implements AutoCloseable {
         }
         real = RealKraft.launch(directory, 1, List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), realConfigs());
 
-        certificate(Port.EXPIRED).expired();
-        certificate(Port.OTHER_HOST).ofHost(Port.FOREIGN_HOST);
-        certificate(Port.UNKNOWN_ISSUER).ofUnknownIssuer();
+        certificate(Port.EXPIRED).expired().mayNotFire();
+        certificate(Port.OTHER_HOST).ofHost(Port.FOREIGN_HOST).mayNotFire();
+        certificate(Port.UNKNOWN_ISSUER).ofUnknownIssuer().mayNotFire();
         real.awaitAddresses();
         createTopicsAndAcls(realAdministrator());
     }

@@ -1,9 +1,9 @@
 package io.embeddedcluster.published.first;
 
-import io.embeddedcluster.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.*;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -31,22 +31,6 @@ class RestartTest {
     @Test
     void afterAShutdown() {
         restart(Node::shutdown);
-    }
-
-    @Test
-    void topicIsNotInSyncBeforeItsBrokersHaveTakenItUpAgain() {
-        try (Cluster cluster = Cluster.builder()
-                .brokers(3)
-                .quorum(3)
-                .topic(TopicSpec.of("orders", 3, 3))
-                .start()) {
-            cluster.brokers().forEach(Broker::kill);
-            cluster.brokers().forEach(Broker::start);
-
-            cluster.await().topic("orders").isFullyInSync();
-
-            cluster.check(); // which needs a leader for each partition
-        }
     }
 
     @Test

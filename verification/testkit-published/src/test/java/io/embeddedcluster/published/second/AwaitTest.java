@@ -1,8 +1,8 @@
 package io.embeddedcluster.published.second;
 
-import io.embeddedcluster.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.*;
 import io.embeddedcluster.history.JournalEntry;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -40,7 +40,6 @@ class AwaitTest {
 
         cluster.await().topic("orders").hasLeaders();
 
-        cluster.check();
         cluster.records("orders");
         cluster.await().topic("orders").isFullyInSync();
     }
@@ -53,7 +52,6 @@ class AwaitTest {
 
         assertThat(newest(leader, "leader-began")).isGreaterThan(newest(leader, "start"));
         cluster.await().topic("orders").hasLeaders();
-        cluster.check();
         cluster.await().topic("orders").isFullyInSync();
     }
 

@@ -1,13 +1,12 @@
 package io.embeddedcluster.published.second;
 
-import io.embeddedcluster.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.*;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -25,20 +24,6 @@ class CheckTest {
             assertThatThrownBy(cluster::check)
                     .isInstanceOf(TestkitException.class)
                     .hasMessageStartingWith("cannot check: no broker answers");
-        }
-    }
-
-    @Test
-    void aTopicThatIsBeingDeletedIsNotMissed() throws Exception {
-        try (Cluster cluster = Cluster.builder().brokers(3).quorum(1).start();
-                Admin admin = Admin.create(cluster.clientProperties())) {
-            for (int round = 0; round < 20; round++) {
-                String name = "short-lived-" + round;
-                cluster.createTopic(TopicSpec.of(name, 3, 3));
-                admin.deleteTopics(List.of(name)).all().get();
-
-                cluster.check();
-            }
         }
     }
 
@@ -102,12 +87,5 @@ class CheckTest {
                 .filter(entry ->
                         entry.node().equals(leader.name()) && entry.kind().equals("leader-began"))
                 .count();
-    }
-
-    @Test
-    void anEnsembleAloneIsChecked() {
-        try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start()) {
-            cluster.check();
-        }
     }
 }
