@@ -15,9 +15,12 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
+import org.apache.rocketmq.common.compression.CompressionType;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ProducersTest extends WithClients {
 
@@ -38,6 +41,18 @@ class ProducersTest extends WithClients {
             assertThat(message.getProperties())
                     .containsAllEntriesOf(Map.of("TAGS", "paid", "KEYS", "order-1", "shop", "north"));
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void clusterShowsTheBodyOfACompressedMessage(CompressionType compression) throws Exception {
+        String body = "größe ".repeat(2000);
+        DefaultMQProducer producer = producer();
+        producer.setCompressType(compression);
+
+        producer.send(order(body));
+
+        assertThat(cluster.messages(ORDERS)).containsExactly(body);
     }
 
     @Test

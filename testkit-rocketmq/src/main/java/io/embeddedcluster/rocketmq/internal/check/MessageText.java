@@ -20,6 +20,12 @@ public final class MessageText {
     public static final String KEYS = "KEYS";
 
     private static final int COMPRESSED = 1;
+    private static final int COMPRESSION_BITS = 0x700;
+
+    /** By the bits of the compression. RocketMQ's client brings both libraries. Each other compression is zlib. */
+    private static final Map<Integer, String> STREAMS =
+            Map.of(0x100, "net.jpountz.lz4.LZ4FrameInputStream", 0x200, "com.github.luben.zstd.ZstdInputStream");
+
     private static final int LABEL_BYTES = 40;
     private static final int MOST_INFLATED_BYTES = 64 << 20;
 
@@ -32,18 +38,28 @@ public final class MessageText {
 
     private MessageText() {}
 
-    /** {@return the body as text} Only the client's default compression, zlib, is undone. */
+    /** {@return the body as text} A compressed body stays as it is if it is damaged, or if its library is missing. */
     public static String body(Message message) {
         if ((message.sysFlag() & COMPRESSED) == 0) {
             return RecordText.whole(message.body());
         }
         byte[] packed = new byte[message.body().remaining()];
         message.body().get(packed);
-        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(packed))) {
+        try (InputStream in = unpacking(message, new ByteArrayInputStream(packed))) {
             return RecordText.whole(ByteBuffer.wrap(in.readNBytes(MOST_INFLATED_BYTES)));
-        } catch (IOException otherCompression) {
+        } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
             return RecordText.whole(message.body());
         }
+    }
+
+    private static InputStream unpacking(Message message, InputStream packed) throws ReflectiveOperationException {
+        String stream = STREAMS.get(message.sysFlag() & COMPRESSION_BITS);
+        return stream == null
+                ? new InflaterInputStream(packed)
+                : Class.forName(stream)
+                        .asSubclass(InputStream.class)
+                        .getConstructor(InputStream.class)
+                        .newInstance(packed);
     }
 
     /** {@return the beginning of the body; empty if the body is compressed} */
