@@ -30,9 +30,7 @@ final class ClusterRequests {
                 .annotatedAt(place)
                 .or(() -> ClusterRuns.clusterOf(place)
                         .map(annotation -> new ClusterRequest.Annotated<>(
-                                KafkaSystem.INSTANCE,
-                                annotation,
-                                "@EmbeddedCluster on " + place.getRequiredTestMethod())))
+                                KafkaSystem.INSTANCE, annotation.value(), annotation.toString())))
                 .ifPresent(requests::add);
         if (place.getTestMethod().isEmpty()) {
             place.getTestClass().ifPresent(testClass -> requests.addAll(ofFields(testClass, usedBy)));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.junit.InheritedAnnotation;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -56,13 +57,20 @@ final class ClusterRuns implements TestTemplateInvocationContextProvider {
      *
      * @throws ExtensionConfigurationException if another annotation makes the method a test too
      */
-    static Optional<EmbeddedCluster> clusterOf(ExtensionContext context) {
+    static Optional<InheritedAnnotation<EmbeddedCluster>> clusterOf(ExtensionContext context) {
         Optional<ClusterTemplate> template = annotation(context);
         template.ifPresent(any -> TestAnnotations.requireOne(context.getRequiredTestMethod()));
         Matcher run = RUN.matcher(context.getUniqueId());
-        return run.matches()
-                ? template.map(clusters -> clusters.value()[Integer.parseInt(run.group(1)) - 1])
-                : Optional.empty();
+        if (!run.matches()) {
+            return Optional.empty();
+        }
+        int index = Integer.parseInt(run.group(1)) - 1;
+        return template.map(clusters -> InheritedAnnotation.ofEntry(
+                EmbeddedCluster.class,
+                clusters.value()[index],
+                index,
+                ClusterTemplate.class,
+                TestAnnotations.placesAround(context).toList()));
     }
 
     /** {@return whether this is a method whose runs have their own clusters, and not one of these runs} */

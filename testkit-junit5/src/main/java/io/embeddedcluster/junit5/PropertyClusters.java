@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
+import io.embeddedcluster.internal.junit.InheritedAnnotation;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import java.lang.reflect.AnnotatedElement;
@@ -150,13 +151,11 @@ public final class PropertyClusters
     private record Declaration(Object owner, KafkaClusterSpec spec) {
 
         static Optional<Declaration> find(LifecycleContext context) {
-            for (AnnotatedElement place : places(context)) {
-                Optional<EmbeddedCluster> annotation = AnnotationSupport.findAnnotation(place, EmbeddedCluster.class);
-                if (annotation.isPresent()) {
-                    return of(annotation.get(), place, context);
-                }
-            }
-            return Optional.empty();
+            List<AnnotatedElement> places = places(context).stream()
+                    .dropWhile(place -> !AnnotationSupport.isAnnotated(place, EmbeddedCluster.class))
+                    .toList();
+            return InheritedAnnotation.find(EmbeddedCluster.class, places)
+                    .flatMap(annotation -> of(annotation.value(), places.get(0), context));
         }
 
         private static Optional<Declaration> of(

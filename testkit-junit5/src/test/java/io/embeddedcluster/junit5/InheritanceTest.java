@@ -2,6 +2,7 @@ package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicView;
 import io.embeddedcluster.world.Lifetime;
@@ -67,7 +68,7 @@ class InheritanceTest {
 
         @Test
         void replaces(Cluster cluster) {
-            assertThat(cluster.brokers()).extracting(broker -> broker.id()).containsExactly(1, 2);
+            assertThat(cluster.brokers()).extracting(Broker::id).containsExactly(1, 2);
             assertThat(cluster.topics()).extracting(TopicView::name).doesNotContain("orders");
         }
     }
@@ -102,6 +103,20 @@ class InheritanceTest {
             void inherits(Cluster cluster) {
                 SEEN.add(cluster);
             }
+        }
+    }
+
+    @Test
+    void eachClusterOfATemplateInherits() {
+        Runs.assertAllSucceeded(Runs.of(TemplateTestCase.class), 2);
+    }
+
+    static class TemplateTestCase extends Base {
+
+        @ClusterTemplate({@EmbeddedCluster(brokers = 1), @EmbeddedCluster(firstBrokerId = 1)})
+        void inherits(Cluster cluster) {
+            assertThat(cluster.brokers().stream().map(Broker::id).toList()).isIn(List.of(5), List.of(1, 2));
+            assertThat(cluster.topics()).extracting(TopicView::name).contains("orders");
         }
     }
 

@@ -31,31 +31,44 @@ public final class InheritedAnnotation<A extends Annotation> {
     private final Class<A> type;
     private final AnnotatedElement place;
 
-    /** The classes, methods and annotations on which the annotation stands, the nearest first. */
-    private final List<AnnotatedElement> sources;
+    /** The nearest first. */
+    private final List<Source> sources;
 
-    private InheritedAnnotation(Class<A> type, AnnotatedElement place, List<AnnotatedElement> sources) {
+    private InheritedAnnotation(Class<A> type, AnnotatedElement place, List<Source> sources) {
         this.type = type;
         this.place = place;
         this.sources = sources;
     }
 
     /**
-     * Returns the annotation of the first place; empty if this place has none.
+     * Returns the annotation of the first place; empty if this place lacks the annotation.
      *
      * @param places a method or class, and then the classes around it
      */
     public static <A extends Annotation> Optional<InheritedAnnotation<A>> find(
             Class<A> type, List<? extends AnnotatedElement> places) {
-        if (places.isEmpty() || !AnnotationSupport.isAnnotated(places.get(0), type)) {
-            return Optional.empty();
-        }
+        return places.isEmpty() || !AnnotationSupport.isAnnotated(places.get(0), type)
+                ? Optional.empty()
+                : Optional.of(new InheritedAnnotation<>(
+                        type, places.get(0), sources(type, places).toList()));
+    }
+
+    /** As {@link #find}, for one entry of a list that another annotation of the first place contains. */
+    public static <A extends Annotation> InheritedAnnotation<A> ofEntry(
+            Class<A> type, A entry, int index, Class<? extends Annotation> list, List<AnnotatedElement> places) {
+        Source own = new Source(sources(list, places).findFirst().orElseThrow().element(), entry, index);
+        return new InheritedAnnotation<>(
+                type,
+                places.get(0),
+                Stream.concat(Stream.of(own), sources(type, places)).toList());
+    }
+
+    private static Stream<Source> sources(Class<? extends Annotation> type, List<? extends AnnotatedElement> places) {
         Set<AnnotatedElement> all = new LinkedHashSet<>();
         places.forEach(place -> collect(place, all));
-        List<AnnotatedElement> sources = all.stream()
-                .filter(place -> place.getDeclaredAnnotation(type) != null)
-                .toList();
-        return Optional.of(new InheritedAnnotation<>(type, places.get(0), sources));
+        return all.stream()
+                .flatMap(element -> Stream.ofNullable(element.getDeclaredAnnotation(type))
+                        .map(annotation -> new Source(element, annotation, 0)));
     }
 
     /** The order is JUnit's: the place, its annotations, its interfaces, and its superclass. */
@@ -76,7 +89,7 @@ public final class InheritedAnnotation<A extends Annotation> {
      */
     public A value() {
         if (sources.size() == 1) {
-            return sources.get(0).getDeclaredAnnotation(type);
+            return type.cast(sources.get(0).annotation());
         }
         List<Written> all = sources.stream().map(this::read).toList();
         return type.cast(Proxy.newProxyInstance(
@@ -87,13 +100,14 @@ public final class InheritedAnnotation<A extends Annotation> {
                         : method.invoke(all.get(0).annotation(), arguments)));
     }
 
-    private Written read(AnnotatedElement source) {
+    private Written read(Source source) {
         try {
-            Set<String> names = new HashSet<>(WrittenAttributes.of(source, type));
+            Set<String> names =
+                    new HashSet<>(WrittenAttributes.of(source.element(), type).get(source.index()));
             if (place instanceof Method || names.stream().anyMatch(LIFETIME::contains)) {
                 names.addAll(LIFETIME);
             }
-            return new Written(source.getDeclaredAnnotation(type), names);
+            return new Written(source.annotation(), names);
         } catch (IOException e) {
             throw new ExtensionConfigurationException(
                     this + ": " + e.getMessage() + " (expected: a class file, or only one annotation)", e);
@@ -142,10 +156,20 @@ public final class InheritedAnnotation<A extends Annotation> {
     /** Names the place, and the sources of inherited attributes. */
     @Override
     public String toString() {
-        List<String> hidden = sources.stream().skip(1).map(String::valueOf).toList();
+        List<String> hidden = sources.stream()
+                .skip(1)
+                .map(source -> source.element().toString())
+                .toList();
         return "@" + type.getSimpleName() + " on " + place
                 + (hidden.isEmpty() ? "" : ", which inherits from " + String.join(" and ", hidden));
     }
+
+    /**
+     * An annotation, and the class, method or other annotation on which it stands.
+     *
+     * @param index its position among the annotations of its type at this element
+     */
+    private record Source(AnnotatedElement element, Annotation annotation, int index) {}
 
     private record Written(Annotation annotation, Set<String> names) {}
 }

@@ -6,11 +6,13 @@ import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
- * Reads which attributes of an annotation the source code has written. Reflection cannot tell a written default from a missing attribute.
+ * Reads which attributes of an annotation the source code has written. Reflection shows a written default and a missing attribute alike.
  *
  * @spec https://docs.oracle.com/javase/specs/jvms/se17/html/jvms-4.html The class File Format, sections 4.1 and 4.7.16
  */
@@ -19,7 +21,7 @@ public final class WrittenAttributes {
     private final DataInputStream in;
     private final ConstantPool pool;
     private final String descriptor;
-    private final Set<String> written = new HashSet<>();
+    private final List<Set<String>> written = new ArrayList<>();
 
     private WrittenAttributes(DataInputStream in, Class<? extends Annotation> annotation) throws IOException {
         this.in = in;
@@ -28,12 +30,13 @@ public final class WrittenAttributes {
     }
 
     /**
-     * Returns the names of the written attributes.
+     * Returns the names of the written attributes, for each annotation of this type at a place. Annotations inside of other annotations count too.
      *
      * @param place the class or method on which the annotation stands
      * @throws IOException if the class has no file, or a file of an unknown format
      */
-    public static Set<String> of(AnnotatedElement place, Class<? extends Annotation> annotation) throws IOException {
+    public static List<Set<String>> of(AnnotatedElement place, Class<? extends Annotation> annotation)
+            throws IOException {
         Class<?> type = place instanceof Method method ? method.getDeclaringClass() : (Class<?>) place;
         try (DataInputStream in = ConstantPool.open(type)) {
             return new WrittenAttributes(in, annotation).read(place instanceof Method method ? signature(method) : "");
@@ -47,7 +50,7 @@ public final class WrittenAttributes {
     }
 
     /** @param method empty for the class itself */
-    private Set<String> read(String method) throws IOException {
+    private List<Set<String>> read(String method) throws IOException {
         in.skipNBytes(6); // flags, class, superclass
         in.skipNBytes(2L * in.readUnsignedShort()); // interfaces
         readMembers(method); // fields
@@ -69,7 +72,7 @@ public final class WrittenAttributes {
             int length = in.readInt();
             if (isWanted && name.equals("RuntimeVisibleAnnotations")) {
                 for (int annotations = in.readUnsignedShort(); annotations > 0; annotations--) {
-                    readPairs(text().equals(descriptor));
+                    readAnnotation(text());
                 }
             } else {
                 in.skipNBytes(length);
@@ -77,25 +80,26 @@ public final class WrittenAttributes {
         }
     }
 
-    private void readPairs(boolean isWanted) throws IOException {
+    private void readAnnotation(String type) throws IOException {
+        Set<String> names = new HashSet<>();
+        if (type.equals(descriptor)) {
+            written.add(names);
+        }
         for (int left = in.readUnsignedShort(); left > 0; left--) {
-            String name = text();
-            if (isWanted) {
-                written.add(name);
-            }
-            skipValue();
+            names.add(text());
+            readValue();
         }
     }
 
-    private void skipValue() throws IOException {
+    private void readValue() throws IOException {
         int tag = in.readUnsignedByte();
         int first = in.readUnsignedShort();
         switch (tag) {
             case 'e' -> in.skipNBytes(2);
-            case '@' -> readPairs(false);
+            case '@' -> readAnnotation(pool.text(first));
             case '[' -> {
                 for (int left = first; left > 0; left--) {
-                    skipValue();
+                    readValue();
                 }
             }
             default -> {} // A constant or a class has only one index.
