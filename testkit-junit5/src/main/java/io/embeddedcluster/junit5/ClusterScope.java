@@ -16,8 +16,8 @@ public enum ClusterScope {
      * One cluster for all classes and methods of the test run that ask for an equal cluster. Their topics may differ. It is closed at the
      * end of the run.
      *
-     * <p>When a class begins, its topics are new and empty, all nodes run, and no fault of an earlier class is in force. Classes that run
-     * at the same time affect each other with their faults. If two of them use the same topic name, each gets its own cluster.
+     * <p>When a class begins, its topics are new and empty, all nodes run, and no fault of an earlier class is in force. If two classes run
+     * at the same time, and use the same topic name, or one of them injects faults, each gets its own cluster.
      */
     SHARED
 }

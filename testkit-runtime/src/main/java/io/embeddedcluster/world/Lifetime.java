@@ -12,8 +12,8 @@ public enum Lifetime {
     METHOD,
 
     /**
-     * One cluster for all classes and methods that ask for an equal cluster. Classes that run at the same time affect each other with their
-     * faults.
+     * One cluster for all classes and methods that ask for an equal cluster. A class that injects faults shares its cluster with no class
+     * that runs at the same time.
      *
      * <p>A Kafka cluster lives until the end of the test run, and the topics of its classes may differ. When a class begins, its topics are new and
      * empty, all nodes run, and no fault of an earlier class is in force. If two classes use the same topic name at the same time, each class gets its own

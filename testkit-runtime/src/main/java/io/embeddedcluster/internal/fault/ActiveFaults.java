@@ -79,6 +79,7 @@ public final class ActiveFaults {
     public void require(Capability capability, String description) {
         endChain();
         engine.requireOpen(capability, description);
+        TestTurn.beforeFault(engine, description);
     }
 
     /**
