@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * the cluster.
  *
  * <p>If a test, a lifecycle method, a constructor or a dynamic test fails, its exception gets a suppressed exception with the state of the
- * cluster, its seed, the last events, and what the test did to the cluster. If a node has a defect, the test or class of its cluster fails.
+ * cluster, its seed, the last events, and what the test did to the cluster. If a node has a defect, the running test fails.
  *
  * <p>The cluster starts before the first test that is not disabled, or earlier if something is injected earlier. A wrong annotation fails
  * the test before anything starts.

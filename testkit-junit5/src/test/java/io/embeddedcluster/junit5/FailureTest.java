@@ -278,7 +278,7 @@ class FailureTest {
     @Test
     void nothingIsToldTwiceWhereTheFailureSaysItItself() {
         List<Throwable> failures = failuresOf(OwnStoryTestCase.class);
-        for (Throwable failure : failures.subList(0, 2)) { // the third one is the defect, at the class
+        for (Throwable failure : failures) {
             assertThat(printed(failure))
                     .containsOnlyOnce("cluster: seed=")
                     .containsOnlyOnce("ClusterAtFailure: ")
@@ -416,25 +416,6 @@ class FailureTest {
 
     @EmbeddedCluster(scope = ClusterScope.METHOD)
     static class DefectOfMethodTestCase {
-
-        @Test
-        void passesItself(Cluster cluster) throws ReflectiveOperationException {
-            plantDefect(cluster);
-        }
-    }
-
-    @Test
-    void defectOfANodeFailsTheClassThatItsClusterBelongsTo() {
-        var results = Runs.of(DefectOfClassTestCase.class);
-        results.testEvents().assertStatistics(statistics -> statistics.succeeded(1));
-        results.containerEvents().assertStatistics(statistics -> statistics.failed(1));
-        assertThat(Runs.failures(results))
-                .singleElement()
-                .satisfies(failure -> assertThat(failure).hasStackTraceContaining("a planted defect"));
-    }
-
-    @EmbeddedCluster
-    static class DefectOfClassTestCase {
 
         @Test
         void passesItself(Cluster cluster) throws ReflectiveOperationException {

@@ -505,6 +505,17 @@ public abstract class SystemContract<C extends RunningCluster> {
                 .isInstanceOf(ClusterStateException.class);
     }
 
+    @Test
+    final void defectOfANodeClosesTheConnectionsOfClientsAndFailsTheCluster() throws IOException {
+        C cluster = start();
+        try (Client client = connect(cluster)) {
+            PlantedDefects.requireClosedConnections(cluster, receiver(cluster));
+            cluster.await().until("the cluster confirms a value", () -> client.append("after the defects"));
+        } finally {
+            assertThatThrownBy(cluster::close).hasStackTraceContaining(PlantedDefects.MESSAGE);
+        }
+    }
+
     private static Socket socketTo(ClusterNode node) throws IOException {
         String[] address = node.address().split(":", 2);
         return new Socket(address[0], Integer.parseInt(address[1]));

@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.oauth;
 import io.embeddedcluster.internal.engine.kafka.ClientTokens;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.host.live.HttpEndpoint;
-import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.kafka.login.JaasConfig;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
 import io.embeddedcluster.internal.kafka.login.SignedTokens;
@@ -27,9 +26,10 @@ public final class TokenIssuer implements ClientTokens, AutoCloseable {
     private volatile Duration lifetime = Duration.ofHours(1);
 
     /** Opens the port of the token endpoint. The journal gets the requests that the endpoint refuses. */
-    public TokenIssuer(SignedTokens tokens, Users users, EventJournal journal) {
+    public TokenIssuer(SignedTokens tokens, Users users, LiveNodes live) {
         this.tokens = tokens;
-        this.endpoint = HttpEndpoint.open(new TokenRequests(this, users, journal));
+        this.endpoint = HttpEndpoint.open(
+                new TokenRequests(this, users, live.journal()), problem -> live.defect("tokens", problem));
     }
 
     @Override

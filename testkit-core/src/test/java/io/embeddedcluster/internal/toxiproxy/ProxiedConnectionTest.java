@@ -25,7 +25,7 @@ class ProxiedConnectionTest {
     private static final int WAIT_MILLIS = 10_000;
 
     private final RandomStreams randoms = new RandomStreams(1);
-    private final ToxiproxyApi api = new ToxiproxyApi(() -> new RelayRoute(randoms));
+    private final ToxiproxyApi api = new ToxiproxyApi(() -> new RelayRoute(randoms, Throwable::printStackTrace));
     private ServerSocket upstream;
     private Socket client;
     private Socket server;

@@ -27,7 +27,7 @@ class ToxiproxyApiTest {
             "{\"name\": \"redis\", \"listen\": \"127.0.0.1:0\", \"upstream\": \"localhost:6379\"}";
 
     private final RandomStreams randoms = new RandomStreams(1);
-    private final ToxiproxyApi api = new ToxiproxyApi(() -> new RelayRoute(randoms));
+    private final ToxiproxyApi api = new ToxiproxyApi(() -> new RelayRoute(randoms, Throwable::printStackTrace));
 
     @AfterEach
     void close() {

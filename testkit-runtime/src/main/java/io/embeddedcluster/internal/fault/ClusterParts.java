@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.catalog.SystemFaults;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.Engine;
+import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
@@ -59,6 +60,13 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
     /** {@return what runs the nodes} */
     public Engine engine() {
         return target().engine;
+    }
+
+    /** Throws the defects of the testkit in this cluster that no earlier call has thrown. */
+    public void requireNoNewDefect() {
+        if (engine() instanceof LiveEngine live) {
+            live.requireNoNewDefect();
+        }
     }
 
     /** {@return the faults that are in force} */

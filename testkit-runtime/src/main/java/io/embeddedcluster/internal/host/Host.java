@@ -70,7 +70,7 @@ public interface Host {
 
     /**
      * Reports a bug of the testkit, such as a broken invariant or an unexpected exception. It is written to the journal, and fails the test
-     * when the cluster is closed. Exceptions that callbacks throw are reported in the same way.
+     * at its end. Exceptions that callbacks throw are reported in the same way, and all clients of a live cluster then lose their connections.
      */
     void defect(Throwable problem);
 }

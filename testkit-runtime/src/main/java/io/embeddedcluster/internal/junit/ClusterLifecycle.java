@@ -9,6 +9,7 @@ import io.embeddedcluster.world.RunningCluster;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -44,6 +45,7 @@ abstract class ClusterLifecycle extends FailureReports
         }
 
         NewInstances.requireSameCluster(system, context);
+        ParallelTests.awaitTurn(context);
         useCluster(context);
         JunitExplorer.clusterRuns(context);
     }
@@ -123,6 +125,22 @@ abstract class ClusterLifecycle extends FailureReports
     /** Removes the faults before JUnit's store closes the clients of the test. Otherwise a client could wait because of a fault. */
     @Override
     public void afterEach(ExtensionContext context) {
+        try {
+            endTest(context);
+        } finally {
+            requireNoNewDefect(context);
+        }
+    }
+
+    /** A cluster can outlive its test, and Spring swallows the exception with which a cluster closes. */
+    private void requireNoNewDefect(ExtensionContext context) {
+        Stream.concat(
+                        ClusterDeclaration.find(system, context).flatMap(ClusterDeclaration::runningCluster).stream(),
+                        TestWorlds.links(context).stream())
+                .forEach(cluster -> ClusterParts.of(cluster).requireNoNewDefect());
+    }
+
+    private void endTest(ExtensionContext context) {
         FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FaultCleanup.class, FaultCleanup.class);
         if (faults != null) {
             List<String> unfired = new ArrayList<>(faults.takeUnfired());

@@ -90,14 +90,6 @@ public abstract class SystemExtension extends ClusterLifecycle
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-        if (isInCharge(context)) {
-            ParallelTests.awaitTurn(context);
-        }
-        super.beforeEach(context);
-    }
-
-    @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return (system.injects(parameter.getParameter().getType()) || injectsWorld(parameter, context))
                 && !ForeignParameters.contain(system, parameter, context)

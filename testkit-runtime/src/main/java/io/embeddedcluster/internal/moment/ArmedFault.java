@@ -270,7 +270,7 @@ public final class ArmedFault implements Moments.Listener {
             if (needsRecovery) {
                 held.awaitClients(population);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             problem = new IllegalStateException(aim + " has failed: " + e.getMessage(), e);
         } finally {
             held.release();

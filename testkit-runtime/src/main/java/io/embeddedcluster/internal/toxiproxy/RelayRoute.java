@@ -4,20 +4,19 @@ import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.Relay;
 import io.embeddedcluster.internal.host.live.Relay.RelayToxic;
-import io.embeddedcluster.internal.journal.Log;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A proxy from a port of this JVM to any address. */
 final class RelayRoute implements Route {
 
-    private static final Log LOGGER = Log.of(RelayRoute.class);
-
     private final RandomStreams randoms;
-    private final Relay relay = new Relay(defect -> LOGGER.error("a defect of the testkit", defect));
+    private final Relay relay;
 
-    RelayRoute(RandomStreams randoms) {
+    RelayRoute(RandomStreams randoms, Consumer<Throwable> defects) {
         this.randoms = randoms;
+        this.relay = new Relay(defects);
     }
 
     @Override

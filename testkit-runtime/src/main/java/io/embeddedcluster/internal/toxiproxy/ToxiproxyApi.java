@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import io.embeddedcluster.internal.host.live.HttpEndpoint;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Request;
 import io.embeddedcluster.internal.host.live.HttpEndpoint.Response;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,8 +71,11 @@ final class ToxiproxyApi implements HttpEndpoint.Handler {
             return answer(request, List.of(request.path().substring(1).split("/", -1)));
         } catch (ApiException e) {
             return failure(e.status(), e.text());
-        } catch (RuntimeException e) {
-            return failure(FAILED, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException
+                | IllegalStateException
+                | UnsupportedOperationException
+                | UncheckedIOException refusal) {
+            return failure(FAILED, String.valueOf(refusal.getMessage()));
         }
     }
 
@@ -209,8 +213,11 @@ final class ToxiproxyApi implements HttpEndpoint.Handler {
             return populated(CREATED, new JsonObject(), done);
         } catch (ApiException e) {
             return populated(e.status(), error(e.status(), e.text()), done);
-        } catch (RuntimeException e) {
-            return populated(FAILED, error(FAILED, String.valueOf(e.getMessage())), done);
+        } catch (IllegalArgumentException
+                | IllegalStateException
+                | UnsupportedOperationException
+                | UncheckedIOException refusal) {
+            return populated(FAILED, error(FAILED, String.valueOf(refusal.getMessage())), done);
         }
     }
 

@@ -3,12 +3,14 @@ package io.embeddedcluster.internal.toxiproxy;
 import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.internal.engine.Defects;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.HttpEndpoint;
 import io.embeddedcluster.world.RunningCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -18,6 +20,8 @@ public final class ToxiproxyServer implements AutoCloseable {
     /** The host of the HTTP interface. */
     public static final String HOST = "127.0.0.1";
 
+    private final List<Throwable> defects = new CopyOnWriteArrayList<>();
+    private final Defects reports = new Defects(() -> defects);
     private final ToxiproxyApi api;
     private final HttpEndpoint endpoint;
 
@@ -32,8 +36,8 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     private ToxiproxyServer(RandomStreams randoms, Function<RelayRoute, Route> placing) {
-        this.api = new ToxiproxyApi(() -> placing.apply(new RelayRoute(randoms)));
-        this.endpoint = HttpEndpoint.open(api);
+        this.api = new ToxiproxyApi(() -> placing.apply(new RelayRoute(randoms, defects::add)));
+        this.endpoint = HttpEndpoint.open(api, defects::add);
     }
 
     /**
@@ -66,9 +70,11 @@ public final class ToxiproxyServer implements AutoCloseable {
         return "http://" + HOST + ":" + port();
     }
 
+    /** @throws IllegalStateException if code of the testkit has failed in this server */
     @Override
     public void close() {
         endpoint.close();
         api.close();
+        reports.requireNoNew();
     }
 }

@@ -102,7 +102,7 @@ public final class EmbeddedNodes {
         if (specs.quorumTakesTls() || plan.access().hasTls()) {
             trustStore = TrustStoreFile.write(live.authority());
         }
-        issuer = specs.openIssuer(live.journal());
+        issuer = specs.openIssuer(live);
         for (int id = 1; id <= plan.quorumNodes(); id++) {
             quorum.add(quorumSlot(id));
         }

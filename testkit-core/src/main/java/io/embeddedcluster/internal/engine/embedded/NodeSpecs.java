@@ -10,7 +10,6 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
-import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.kafka.BrokerNode;
 import io.embeddedcluster.internal.kafka.BrokerSpec;
 import io.embeddedcluster.internal.kafka.acl.Acl;
@@ -209,8 +208,8 @@ final class NodeSpecs {
     }
 
     /** Opens the port at which clients get tokens. Returns empty if no broker offers OAUTHBEARER. */
-    Optional<TokenIssuer> openIssuer(EventJournal journal) {
-        return tokens == null ? Optional.empty() : Optional.of(new TokenIssuer(tokens, users, journal));
+    Optional<TokenIssuer> openIssuer(LiveNodes live) {
+        return tokens == null ? Optional.empty() : Optional.of(new TokenIssuer(tokens, users, live));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.image;
 
+import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
@@ -43,6 +44,6 @@ final class ProxyServers implements Servers {
 
     @Override
     public void close() {
-        server.close();
+        Served.keepDefectOf(server::close);
     }
 }

@@ -3,14 +3,12 @@ package io.embeddedcluster.dropin.internal.served;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.internal.host.live.Relay;
-import io.embeddedcluster.internal.journal.Log;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /** A port of 127.0.0.1 that leads to a server, as a published port of a container does. Without a server, it closes each connection at once. */
 public final class ForwardedPort implements AutoCloseable {
-    private final Relay relay =
-            new Relay(defect -> Log.of(ForwardedPort.class).error("a defect of the testkit", defect));
+    private final Relay relay = new Relay(Served::keepDefect);
     private final String address;
     private final Runnable removal;
     private boolean isOpen = true;

@@ -2,6 +2,7 @@ package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.bridge.CollectingRun;
+import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
@@ -99,7 +100,13 @@ public final class Served {
         keepDefectOf(database::close);
     }
 
-    private static void keepDefectOf(Runnable closing) {
+    /** Keeps a defect of a port for {@link #requireNoDefect}. */
+    static void keepDefect(Throwable problem) {
+        DEFECTS.add(new DefectException("a port of a container has failed: " + problem, problem));
+    }
+
+    /** As {@link #close(RunningCluster)}, for any server. */
+    public static void keepDefectOf(Runnable closing) {
         try {
             closing.run();
         } catch (RuntimeException | AssertionError defect) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -23,7 +22,7 @@ import java.util.function.Consumer;
 final class ClientAccount implements Traffic {
 
     /** A stored message that belongs to one of the sends with these numbers. */
-    private record Claim(long firstNumber, long lastNumber, CompletableFuture<Answer> answer) {}
+    private record Claim(long firstNumber, long lastNumber, Receipt answer) {}
 
     private final PlainRecording operations;
     private final Consumer<String> whenConfirmed;
@@ -98,7 +97,7 @@ final class ClientAccount implements Traffic {
         }
         while (!claims.isEmpty() && waitingNumbers.floor(claims.element().lastNumber()) == null) {
             Claim claim = claims.remove();
-            claim.answer().complete(lastFailedNumber < claim.firstNumber() ? Answer.SENT : Answer.LOST);
+            claim.answer().settle(lastFailedNumber < claim.firstNumber() ? Answer.SENT : Answer.LOST);
         }
     }
 
@@ -109,14 +108,14 @@ final class ClientAccount implements Traffic {
     }
 
     /** {@return the answer to the send of a message that the broker stores now} */
-    synchronized CompletableFuture<Answer> answerFor(String messageId) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    synchronized Receipt answerFor(String messageId) {
+        Receipt answer = new Receipt(Answer.WAITING);
         Optional<Send> known = byMessageId.get(messageId);
         if (known.isPresent()) {
-            known.get().whenSettled(() -> answer.complete(known.get().answer()));
+            known.get().whenSettled(() -> answer.settle(known.get().answer()));
         } else if (unaskedCount > 0 || waitingNumbers.isEmpty()) {
             unaskedCount = Math.max(0, unaskedCount - 1);
-            answer.complete(Answer.UNASKED);
+            answer.settle(Answer.UNASKED);
         } else {
             claims.add(new Claim(waitingNumbers.first(), waitingNumbers.last(), answer));
         }

@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
 import io.embeddedcluster.jms.internal.bridge.MessageStep;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One message in one queue. Threading: under the lock of the ledger. */
@@ -25,7 +24,7 @@ final class Copy {
     final String lane;
 
     final Step sent;
-    CompletableFuture<Answer> receipt;
+    Receipt receipt;
 
     @Nullable
     Step delivered;
@@ -41,7 +40,7 @@ final class Copy {
     /** Whether an XA transaction has prepared its acknowledgement since the last delivery. A broker hides such a message, also after a restart. */
     boolean isPrepared;
 
-    Copy(MessageStep step, Step sent, CompletableFuture<Answer> receipt) {
+    Copy(MessageStep step, Step sent, Receipt receipt) {
         StoredMessage message = step.message();
         this.id = message.id();
         this.jmsId = message.jmsId();
@@ -54,7 +53,7 @@ final class Copy {
     }
 
     Answer answer() {
-        return receipt.getNow(Answer.WAITING);
+        return receipt.answer();
     }
 
     /** {@return whether the message must survive the end of its broker} */

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -87,7 +86,7 @@ public final class MessageLedger {
         byJmsId.get(jmsId)
                 .filter(copy -> !jmsId.isEmpty() && copy.answer() == Answer.LOST)
                 .ifPresent(copy -> {
-                    copy.receipt = CompletableFuture.completedFuture(Answer.SENT);
+                    copy.receipt = new Receipt(Answer.SENT);
                     confirmedCount.incrementAndGet();
                 });
     }
@@ -109,7 +108,7 @@ public final class MessageLedger {
                                 own,
                                 client.map(account ->
                                                 account.answerFor(step.message().jmsId()))
-                                        .orElseGet(() -> CompletableFuture.completedFuture(Answer.UNASKED))));
+                                        .orElseGet(() -> new Receipt(Answer.UNASKED))));
             case DELIVERED -> book.delivered(id, own, step.isRedelivered());
             case ACKNOWLEDGED, REMOVED -> book.left(id, own);
         }
@@ -131,7 +130,7 @@ public final class MessageLedger {
                         .equals(Optional.of(copy.sent.term()))) {
             return;
         }
-        copy.receipt.thenAccept(answer -> confirmedCount.addAndGet(answer == Answer.SENT ? 1 : 0));
+        copy.receipt.whenSettled(answer -> confirmedCount.addAndGet(answer == Answer.SENT ? 1 : 0));
         if (log.isOn()) {
             destinations.add(destination);
             QueueEvent event = new QueueEvent(
@@ -144,7 +143,7 @@ public final class MessageLedger {
                     Answer.WAITING,
                     copy.sent.micros());
             log.begin(copy, List.of(event));
-            copy.receipt.thenAccept(answer -> log.end(copy, List.of(event.with(event.client(), answer))));
+            copy.receipt.whenSettled(answer -> log.end(copy, List.of(event.with(event.client(), answer))));
         } else {
             log.skipSend(destination);
         }

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.host.live.HttpEndpoint;
 import io.embeddedcluster.rabbitmq.internal.management.ApiRequest;
 import io.embeddedcluster.rabbitmq.internal.management.ApiResponse;
 import io.embeddedcluster.rabbitmq.internal.node.RabbitNode;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The HTTP port of one node, which stays the same while the node restarts. It hands each request to the node's event loop. If the node does not
- * serve clients or ends, the client loses its connection. If the node is paused, the client waits.
+ * serve clients, fails or ends, the client loses its connection. If the node is paused, the client waits.
  *
  * <p>Threading: any thread but an event loop.
  */
@@ -34,7 +35,8 @@ final class ManagementPort implements AutoCloseable {
         this.slot = slot;
         this.hasTls = hasTls;
         try {
-            this.endpoint = HttpEndpoint.openConcurrent(port, MOST_BODY_BYTES, this::answer);
+            this.endpoint =
+                    HttpEndpoint.openConcurrent(port, MOST_BODY_BYTES, this::answer, slot.machine()::taskFailed);
         } catch (UncheckedIOException e) {
             throw new EngineException(
                     "the management API of " + slot.name() + " cannot open port " + port + ": " + e.getMessage(), e);
@@ -45,10 +47,14 @@ final class ManagementPort implements AutoCloseable {
         return InetSocketAddress.createUnresolved("127.0.0.1", endpoint.port());
     }
 
-    private HttpEndpoint.Response answer(HttpEndpoint.Request http) {
-        ApiResponse response = ask(new ApiRequest(
-                http.method(), http.segments(), http.query(), http.headers(), http.body(), listeners(), false));
-        return new HttpEndpoint.Response(response.status(), response.json(), response.headers());
+    private HttpEndpoint.Response answer(HttpEndpoint.Request http) throws IOException {
+        try {
+            ApiResponse response = ask(new ApiRequest(
+                    http.method(), http.segments(), http.query(), http.headers(), http.body(), listeners(), false));
+            return new HttpEndpoint.Response(response.status(), response.json(), response.headers());
+        } catch (EngineException noAnswer) {
+            throw new IOException(noAnswer);
+        }
     }
 
     ApiResponse operate(String method, List<String> path, String body) {
@@ -61,6 +67,7 @@ final class ManagementPort implements AutoCloseable {
 
     private ApiResponse ask(ApiRequest request) {
         CompletableFuture<ApiResponse> answer = new CompletableFuture<>();
+        int knownDefectCount = slot.machine().defectCount();
         RabbitNode run = Polling.ask(
                         "the node resumes",
                         HttpEndpoint.REQUEST_TIMEOUT,
@@ -68,7 +75,10 @@ final class ManagementPort implements AutoCloseable {
                         taken -> taken.isPresent() || !slot.isRunning())
                 .flatMap(taken -> taken)
                 .orElseThrow(this::silent);
-        Polling.await("the node answers", HttpEndpoint.REQUEST_TIMEOUT, () -> answer.isDone() || hasEnded(run));
+        Polling.await(
+                "the node answers",
+                HttpEndpoint.REQUEST_TIMEOUT,
+                () -> answer.isDone() || hasEnded(run) || slot.machine().defectCount() > knownDefectCount);
         return Optional.ofNullable(answer.getNow(null)).orElseThrow(this::silent);
     }
 

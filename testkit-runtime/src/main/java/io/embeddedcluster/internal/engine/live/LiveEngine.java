@@ -122,6 +122,11 @@ public abstract class LiveEngine implements Engine {
     /** Forgets the losses of data that the check of the cluster reports now. */
     protected void forgetLosses() {}
 
+    /** As {@link io.embeddedcluster.internal.engine.Defects#requireNoNew}, for the defects of this cluster. */
+    public final void requireNoNewDefect() {
+        live.requireNoNewDefect();
+    }
+
     @Override
     public final boolean isClosed() {
         return live.isClosed();

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.engine.live;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectLog;
-import io.embeddedcluster.internal.engine.DefectException;
+import io.embeddedcluster.internal.engine.Defects;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
@@ -49,6 +49,7 @@ public final class LiveNodes implements AutoCloseable {
     private final List<NodeSlot<?>> slots = new CopyOnWriteArrayList<>();
     private final List<Consumer<NodeSlot<?>>> installations = new ArrayList<>();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final Defects reports = new Defects(this::defects);
     private volatile boolean isUp;
 
     /** Exists from the first question on, because most tests have no effects. */
@@ -262,7 +263,7 @@ public final class LiveNodes implements AutoCloseable {
     }
 
     /** Records a defect of the testkit outside of node code. */
-    void defect(String where, Throwable problem) {
+    public void defect(String where, Throwable problem) {
         machines.defect(where, problem);
     }
 
@@ -279,21 +280,19 @@ public final class LiveNodes implements AutoCloseable {
     /**
      * Ends all nodes at once and frees all resources. Idempotent.
      *
-     * @throws IllegalStateException if code failed on a thread of the testkit; only the first call throws it
+     * @throws IllegalStateException if code failed on a thread of the testkit, and no earlier call has said so
      */
     @Override
     public void close() {
-        boolean again = closed.getAndSet(true);
+        closed.set(true);
         closeEffects();
         machines.close();
-        List<Throwable> defects = machines.defects();
-        if (!again && !defects.isEmpty()) {
-            DefectException failure = new DefectException(
-                    defects.size() + " failures on threads of the testkit, the first: " + defects.get(0),
-                    defects.get(0));
-            defects.stream().skip(1).forEach(failure::addSuppressed);
-            throw failure;
-        }
+        requireNoNewDefect();
+    }
+
+    /** As {@link Defects#requireNoNew}. */
+    void requireNoNewDefect() {
+        reports.requireNoNew();
     }
 
     /** Notes that another test begins, and forgets the findings of earlier checks of effects. */

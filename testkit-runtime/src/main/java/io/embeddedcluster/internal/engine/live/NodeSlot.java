@@ -409,7 +409,8 @@ public final class NodeSlot<P extends NodeProgram> {
         machine.execute(() -> machine.shutPort(number, isShut, done));
     }
 
-    LiveMachine machine() {
+    /** {@return the machine of the node} */
+    public LiveMachine machine() {
         return machine;
     }
 

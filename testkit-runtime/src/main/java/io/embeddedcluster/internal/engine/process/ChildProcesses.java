@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The child processes of one cluster, and the folder with their files.
@@ -19,6 +20,7 @@ public final class ChildProcesses implements AutoCloseable {
 
     private static final int CLOSE_SECONDS = 30;
 
+    private final Consumer<Throwable> defects;
     private final Path folder;
     private final ExecutorService orders = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "embedded-cluster-processes");
@@ -29,10 +31,12 @@ public final class ChildProcesses implements AutoCloseable {
     /**
      * Makes the folder.
      *
+     * @param defects receives the exceptions of orders
      * @param ownClasses the classes of the testkit that the processes need
      * @throws UncheckedIOException if this JVM may not write files or start processes
      */
-    ChildProcesses(Class<?>... ownClasses) {
+    ChildProcesses(Consumer<Throwable> defects, Class<?>... ownClasses) {
+        this.defects = defects;
         try {
             folder = Janitor.newFolder("cluster-");
             for (Class<?> main : ownClasses) {
@@ -72,7 +76,13 @@ public final class ChildProcesses implements AutoCloseable {
     /** Runs the order after the orders before it. Does nothing if the processes are closed. */
     void execute(Runnable order) {
         try {
-            orders.execute(order);
+            orders.execute(() -> {
+                try {
+                    order.run();
+                } catch (RuntimeException | Error problem) {
+                    defects.accept(problem);
+                }
+            });
         } catch (RejectedExecutionException closed) {
             // All processes are dead, or will be killed.
         }

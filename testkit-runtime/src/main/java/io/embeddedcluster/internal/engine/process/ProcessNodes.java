@@ -40,7 +40,7 @@ public final class ProcessNodes implements AutoCloseable {
      * @param ownClasses the classes of the testkit that the processes need
      */
     public ProcessNodes(long seed, Class<?>... ownClasses) {
-        this.children = new ChildProcesses(ownClasses);
+        this.children = new ChildProcesses(problem -> live().defect("processes", problem), ownClasses);
         this.live = new LiveNodes(seed);
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * An HTTP server on a port of the loopback address, which answers with JSON.
@@ -52,8 +53,8 @@ public final class HttpEndpoint implements AutoCloseable {
     @FunctionalInterface
     public interface Handler {
 
-        /** Answers one request. If this throws, the connection is closed without a response. */
-        Response answer(Request request);
+        /** Answers one request. If this throws, the connection is closed without a response. Each unchecked exception is a defect. */
+        Response answer(Request request) throws IOException;
     }
 
     /**
@@ -119,6 +120,7 @@ public final class HttpEndpoint implements AutoCloseable {
 
     private final int maxBodyBytes;
     private final Handler handler;
+    private final Consumer<Throwable> defects;
     private final ExecutorService readers = new ThreadPoolExecutor(
             0,
             MAX_OPEN_REQUESTS,
@@ -128,10 +130,11 @@ public final class HttpEndpoint implements AutoCloseable {
             HttpEndpoint::daemon);
     private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor(HttpEndpoint::daemon);
 
-    private HttpEndpoint(HttpServer server, int maxBodyBytes, Handler handler) {
+    private HttpEndpoint(HttpServer server, int maxBodyBytes, Handler handler, Consumer<Throwable> defects) {
         this.server = server;
         this.maxBodyBytes = maxBodyBytes;
         this.handler = handler;
+        this.defects = defects;
     }
 
     /**
@@ -139,13 +142,17 @@ public final class HttpEndpoint implements AutoCloseable {
      *
      * @throws UncheckedIOException if no port can be opened
      */
-    public static HttpEndpoint open(Handler handler) {
+    public static HttpEndpoint open(Handler handler, Consumer<Throwable> defects) {
         Object turn = new Object();
-        return openConcurrent(0, USUAL_MAX_BODY_BYTES, request -> {
-            synchronized (turn) {
-                return handler.answer(request);
-            }
-        });
+        return openConcurrent(
+                0,
+                USUAL_MAX_BODY_BYTES,
+                request -> {
+                    synchronized (turn) {
+                        return handler.answer(request);
+                    }
+                },
+                defects);
     }
 
     /**
@@ -154,10 +161,11 @@ public final class HttpEndpoint implements AutoCloseable {
      * @param port 0 for any free port
      * @throws UncheckedIOException if the port cannot be opened
      */
-    public static HttpEndpoint openConcurrent(int port, int maxBodyBytes, Handler handler) {
+    public static HttpEndpoint openConcurrent(
+            int port, int maxBodyBytes, Handler handler, Consumer<Throwable> defects) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(LOOPBACK), port), 0);
-            HttpEndpoint endpoint = new HttpEndpoint(server, maxBodyBytes, handler);
+            HttpEndpoint endpoint = new HttpEndpoint(server, maxBodyBytes, handler, defects);
             server.createContext("/", endpoint::serve);
             server.setExecutor(endpoint::read);
             startOnDaemon(server);
@@ -203,11 +211,16 @@ public final class HttpEndpoint implements AutoCloseable {
         Map<String, String> headers = new TreeMap<>();
         exchange.getRequestHeaders()
                 .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
-        return handler.answer(new Request(
-                exchange.getRequestMethod(),
-                exchange.getRequestURI(),
-                headers,
-                new String(body, StandardCharsets.UTF_8)));
+        try {
+            return handler.answer(new Request(
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI(),
+                    headers,
+                    new String(body, StandardCharsets.UTF_8)));
+        } catch (RuntimeException | Error problem) {
+            defects.accept(problem);
+            throw new IOException(problem);
+        }
     }
 
     private void serve(HttpExchange exchange) throws IOException {

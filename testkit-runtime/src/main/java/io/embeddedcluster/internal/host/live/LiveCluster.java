@@ -157,6 +157,15 @@ public final class LiveCluster implements AutoCloseable {
         }
     }
 
+    /**
+     * Records an exception that has ended a task in the middle. The testkit cannot know which client waits for this task, perhaps at another node. So
+     * each client loses its connection.
+     */
+    void taskFailed(NodeName node, Throwable problem) {
+        defect(node, problem);
+        loops.execute(loop, () -> machines.values().forEach(LiveMachine::resetClients));
+    }
+
     EventLoops loops() {
         return loops;
     }

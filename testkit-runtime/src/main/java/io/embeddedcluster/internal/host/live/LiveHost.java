@@ -128,7 +128,7 @@ final class LiveHost implements Host, Machine.Run {
                 T result = work.get();
                 comeBack(() -> whenDone.accept(result));
             } catch (Throwable problem) {
-                comeBack(() -> defect(problem));
+                comeBack(() -> taskFailed(problem));
             }
         };
         Thread thread = new Thread(null, steps, "embedded-cluster-" + name(), EventLoops.STACK_BYTES);
@@ -242,7 +242,14 @@ final class LiveHost implements Host, Machine.Run {
         try {
             task.run();
         } catch (Throwable problem) {
-            defect(problem);
+            taskFailed(problem);
+        }
+    }
+
+    /** As {@link #defect}, for a task that may have left a client without an answer. */
+    void taskFailed(Throwable problem) {
+        if (!over) {
+            machine.cluster().taskFailed(name(), problem);
         }
     }
 

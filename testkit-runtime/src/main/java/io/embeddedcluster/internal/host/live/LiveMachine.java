@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.LinkLoop;
 import io.embeddedcluster.internal.host.Machine;
+import io.embeddedcluster.internal.host.NodeCrash;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
@@ -122,12 +123,37 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
      */
     @Override
     public void execute(Runnable task) {
-        cluster.loops().execute(loop, task);
+        cluster.loops().execute(loop, () -> runGuarded(task));
     }
 
     @Override
     public void executeAfter(Duration delay, Runnable task) {
-        cluster.loops().executeAfter(loop, delay, task);
+        cluster.loops().executeAfter(loop, delay, () -> runGuarded(task));
+    }
+
+    /** Netty would only log the exception. */
+    private void runGuarded(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable problem) {
+            taskFailed(problem);
+        }
+    }
+
+    /** Records an exception of the testkit, unless a fault or the end of the cluster has caused it. Threading: any thread. */
+    public void taskFailed(Throwable problem) {
+        if (!closed && !(problem instanceof NodeCrash)) {
+            cluster.taskFailed(name(), problem);
+        }
+    }
+
+    /** {@return how many defects the cluster has had} Threading: any thread. */
+    public int defectCount() {
+        return cluster.defects().size();
+    }
+
+    void resetClients() {
+        Optional.ofNullable(host()).ifPresent(run -> run.network().resetClients());
     }
 
     @Override

@@ -165,6 +165,13 @@ final class LiveNetwork implements Network {
         return broken.size();
     }
 
+    void resetClients() {
+        streams.stream()
+                .filter(stream -> stream instanceof TcpStream tcp && tcp.isOfClient())
+                .toList()
+                .forEach(LiveStream::breakOff);
+    }
+
     void end(RunEnd how) {
         if (machine.silence() == null) {
             clientPort.close();

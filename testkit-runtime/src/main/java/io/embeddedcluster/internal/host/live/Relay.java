@@ -40,6 +40,7 @@ public final class Relay implements AutoCloseable {
 
     private final EventLoops loops = EventLoops.join();
     private final EventLoop loop = loops.next();
+    private final Consumer<Throwable> defects;
     private final Fabric fabric;
     private final RelayDirection up;
     private final RelayDirection down;
@@ -61,6 +62,7 @@ public final class Relay implements AutoCloseable {
      * @param defects receives unexpected exceptions of our own code
      */
     public Relay(Consumer<Throwable> defects) {
+        this.defects = defects;
         fabric = new Fabric(defects);
         fabric.add(UPSTREAM, new RelayLoop());
         up = new RelayDirection(fabric.fromClients(UPSTREAM));
@@ -143,7 +145,7 @@ public final class Relay implements AutoCloseable {
                     clients.add(client);
                     target.get()
                             .ifPresentOrElse(
-                                    to -> RelayedConnection.connect(client, to, up, down, connections),
+                                    to -> RelayedConnection.connect(client, to, up, down, connections, defects),
                                     () -> refusal.accept(client));
                 })
                 .option(ChannelOption.SO_REUSEADDR, true);
@@ -268,12 +270,22 @@ public final class Relay implements AutoCloseable {
 
         @Override
         public void execute(Runnable task) {
-            loops.execute(loop, task);
+            loops.execute(loop, () -> runGuarded(task));
         }
 
         @Override
         public void executeAfter(Duration delay, Runnable task) {
-            loops.executeAfter(loop, delay, task);
+            loops.executeAfter(loop, delay, () -> runGuarded(task));
+        }
+
+        /** Any client can wait for the data of a task that has failed. */
+        private void runGuarded(Runnable task) {
+            try {
+                task.run();
+            } catch (RuntimeException | Error problem) {
+                defects.accept(problem);
+                clients.closeAll(() -> {});
+            }
         }
 
         @Override

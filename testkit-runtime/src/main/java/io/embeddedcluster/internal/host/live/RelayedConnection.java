@@ -25,12 +25,19 @@ import java.util.function.Consumer;
 final class RelayedConnection {
 
     private final Set<RelayedConnection> open;
+    private final Consumer<Throwable> defects;
     private final End client;
     private final End server;
 
     private RelayedConnection(
-            Channel client, Channel server, RelayDirection up, RelayDirection down, Set<RelayedConnection> open) {
+            Channel client,
+            Channel server,
+            RelayDirection up,
+            RelayDirection down,
+            Set<RelayedConnection> open,
+            Consumer<Throwable> defects) {
         this.open = open;
+        this.defects = defects;
         this.client = new End(client, up);
         this.server = new End(server, down);
     }
@@ -40,14 +47,19 @@ final class RelayedConnection {
      * be called before data is read from the client.
      */
     static void connect(
-            Channel client, HostPort upstream, RelayDirection up, RelayDirection down, Set<RelayedConnection> open) {
+            Channel client,
+            HostPort upstream,
+            RelayDirection up,
+            RelayDirection down,
+            Set<RelayedConnection> open,
+            Consumer<Throwable> defects) {
         try {
             connect(client, List.of(InetAddress.getAllByName(upstream.host())).iterator(), upstream.port(), server -> {
                 if (!client.isOpen()) { // the relay was closed meanwhile
                     server.close();
                     return;
                 }
-                RelayedConnection connection = new RelayedConnection(client, server, up, down, open);
+                RelayedConnection connection = new RelayedConnection(client, server, up, down, open, defects);
                 open.add(connection);
                 connection.start();
             });
@@ -163,6 +175,9 @@ final class RelayedConnection {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (!Sockets.isCausedByPeer(cause)) {
+                defects.accept(cause);
+            }
             context.close();
         }
 

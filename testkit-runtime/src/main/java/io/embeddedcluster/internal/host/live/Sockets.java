@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.AbstractNioChannel;
+import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -107,5 +108,10 @@ final class Sockets {
 
     static String text(InetSocketAddress address) {
         return address.getAddress().getHostAddress() + ":" + address.getPort();
+    }
+
+    /** {@return whether an exception in a pipeline comes from the network, or from bytes that are no TLS} Each other exception is a defect. */
+    static boolean isCausedByPeer(Throwable problem) {
+        return problem instanceof IOException || problem instanceof DecoderException;
     }
 }

@@ -34,6 +34,7 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     private final Consumer<TcpStream> whenOpen;
     private @Nullable StreamHandler handler;
     private Optional<String> certificateName = Optional.empty();
+    private boolean isOfClient;
     private boolean closed;
     private boolean isAborted;
     private boolean reading = true;
@@ -61,13 +62,15 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
         Fabric fabric = machine.cluster().fabric();
         InetSocketAddress remote = channel.remoteAddress();
         String peer = remote == null ? "client" : "client " + Sockets.text(remote);
-        return new TcpStream(
+        TcpStream stream = new TcpStream(
                 host,
                 channel,
                 peer,
                 fabric.fromClients(machine.name()),
                 fabric.toClients(machine.name()),
                 host.network()::accept);
+        stream.isOfClient = true;
+        return stream;
     }
 
     /** Returns the stream of a program that belongs to the node, and has connected to a {@link ProgramPort}. */
@@ -151,6 +154,9 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause.getCause() instanceof SSLException refusal) {
             host.journal().record("tls-refused", "peer=" + peer + " reason=" + TlsHandshake.reason(refusal));
+        }
+        if (!Sockets.isCausedByPeer(cause)) {
+            host.taskFailed(cause);
         }
         incoming.carry(ending(failure(cause.getMessage())));
         channel.close();
@@ -323,6 +329,10 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     @Override
     public Optional<String> certificateName() {
         return certificateName;
+    }
+
+    boolean isOfClient() {
+        return isOfClient;
     }
 
     @Override

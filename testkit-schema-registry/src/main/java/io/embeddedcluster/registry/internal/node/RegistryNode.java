@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegistryNode implements NodeProgram {
 
+    private static final int INTERNAL_ERROR = 500;
+
     private final Host host;
     private final RegistryConfig config;
     private final Routes routes;
@@ -90,11 +92,21 @@ public final class RegistryNode implements NodeProgram {
             Pending next = queue.iterator().next();
             queue.remove(next);
             isWorking = true;
-            host.workAside(next.call::serve, outcome -> {
+            host.workAside(() -> workOut(next.call), outcome -> {
                 isWorking = false;
                 carryOut(next, outcome);
                 workOnNext();
             });
+        }
+    }
+
+    /** A call changes nothing, so the node can go on after a defect. */
+    private Outcome workOut(Call call) {
+        try {
+            return call.serve();
+        } catch (RuntimeException | Error problem) {
+            host.execute(() -> host.defect(problem));
+            return new Outcome(Response.error(INTERNAL_ERROR, "The testkit itself has failed: " + problem), List.of());
         }
     }
 

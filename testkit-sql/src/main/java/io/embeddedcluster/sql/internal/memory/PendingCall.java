@@ -36,7 +36,7 @@ final class PendingCall implements AutoCloseable {
     private final Work work;
     private final Counter counter;
     private volatile @Nullable Object result;
-    private volatile @Nullable Exception failure;
+    private volatile @Nullable Throwable failure;
 
     PendingCall(Work work, Counter counter) {
         this.work = work;
@@ -54,7 +54,7 @@ final class PendingCall implements AutoCloseable {
         try {
             result = work.run(opener);
             return CallProtocol.message('R', counter.count(result), "");
-        } catch (SQLException | RuntimeException problem) {
+        } catch (SQLException | RuntimeException | Error problem) {
             failure = problem;
             return CallProtocol.message(
                     'R', 0, problem instanceof SQLException known ? String.valueOf(known.getSQLState()) : "HY000");
@@ -64,13 +64,16 @@ final class PendingCall implements AutoCloseable {
     /** A failure gets the stack of the caller, as without the link. */
     @Nullable
     Object result() throws SQLException {
-        Exception problem = failure;
+        Throwable problem = failure;
         if (problem == null) {
             return result;
         }
         problem.setStackTrace(Thread.currentThread().getStackTrace());
         if (problem instanceof SQLException known) {
             throw known;
+        }
+        if (problem instanceof Error error) {
+            throw error;
         }
         throw (RuntimeException) problem;
     }

@@ -31,7 +31,7 @@ class JanitorTest {
         private Build() {}
 
         public static void main(String[] arguments) throws IOException, InterruptedException {
-            ChildProcesses cluster = new ChildProcesses();
+            ChildProcesses cluster = new ChildProcesses(Throwable::printStackTrace);
             System.out.println(cluster.folder());
             String server = firstLine(
                     shell("exec setsid sh -c 'echo $$; kill -s STOP $$'").start());
@@ -98,7 +98,7 @@ class JanitorTest {
     @Test
     void deletionSparesTheTargetOfALink(@TempDir Path ofUser) throws IOException {
         Path file = Files.createFile(ofUser.resolve("stock"));
-        ChildProcesses cluster = new ChildProcesses();
+        ChildProcesses cluster = new ChildProcesses(Throwable::printStackTrace);
         Files.createSymbolicLink(cluster.folder().resolve("link"), ofUser);
 
         cluster.close();
