@@ -132,14 +132,17 @@ public final class Session {
      * direction. If the client opens another connection with this session, the fault also holds that one. When the fault is closed, the
      * held data arrives. If the fault lasts longer than the session's timeout, the session expires.
      *
-     * @return the fault, which counts what it has held back
+     * @return the fault, which counts what it has held back. It need not fire, because the client decides when it sends a ping
      * @throws IllegalStateException if the session has ended
      * @throws UnsupportedOperationException if the cluster's engine cannot hold sessions; the message names the capability
      */
     public Fault hold() {
         require("hold of");
         requireOpen();
-        return ClusterParts.of(cluster).active().add("hold " + this, ensemble.hold(id));
+        return ClusterParts.of(cluster)
+                .active()
+                .add("hold " + this, ensemble.hold(id))
+                .mayNotFire();
     }
 
     /**

@@ -119,15 +119,23 @@ class CorrectApplicationsTest {
                 KafkaRequestFaults::serveAndClose, KafkaRequestFaults::serveAndReset, KafkaRequestFaults::reset);
         Function<KafkaRequestFaults, Fault> any =
                 requests -> actions.get(random.nextInt(actions.size())).apply(requests);
-        return List.of(
-                any.apply(brokers.request(KafkaRequest.PRODUCE).topic("orders").once()),
-                brokers.request(KafkaRequest.PRODUCE)
-                        .topic("orders")
-                        .onCall(3 + random.nextInt(8))
-                        .answer(KafkaError.NOT_LEADER_OR_FOLLOWER),
-                any.apply(brokers.request(KafkaRequest.OFFSET_COMMIT).onCall(1 + random.nextInt(8))),
-                any.apply(brokers.request(KafkaRequest.END_TXN).onCall(1 + random.nextInt(8))),
-                any.apply(brokers.request(KafkaRequest.FETCH).clientId("last").once()),
-                cluster.faults().clock(cluster.broker(1 + random.nextInt(3))).ahead(Duration.ofMillis(3)));
+        return Stream.of(
+                        any.apply(brokers.request(KafkaRequest.PRODUCE)
+                                .topic("orders")
+                                .once()),
+                        brokers.request(KafkaRequest.PRODUCE)
+                                .topic("orders")
+                                .onCall(3 + random.nextInt(8))
+                                .answer(KafkaError.NOT_LEADER_OR_FOLLOWER),
+                        any.apply(brokers.request(KafkaRequest.OFFSET_COMMIT).onCall(1 + random.nextInt(8))),
+                        any.apply(brokers.request(KafkaRequest.END_TXN).onCall(1 + random.nextInt(8))),
+                        any.apply(brokers.request(KafkaRequest.FETCH)
+                                .clientId("last")
+                                .once()),
+                        cluster.faults()
+                                .clock(cluster.broker(1 + random.nextInt(3)))
+                                .ahead(Duration.ofMillis(3)))
+                .map(Fault::mayNotFire) // the seed and the style decide which requests occur
+                .toList();
     }
 }

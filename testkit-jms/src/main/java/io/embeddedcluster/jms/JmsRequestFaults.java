@@ -57,6 +57,7 @@ public final class JmsRequestFaults extends ForwardingRequestFaults<JmsRequestFa
      */
     @Override
     public Fault deliverTwice() {
+        requests.choice().endChain();
         throw new UnsupportedOperationException(
                 "deliverTwice is not supported, because no JMS client repeats a request on the same connection (expected: loseAnswer, after which a client can send again)");
     }

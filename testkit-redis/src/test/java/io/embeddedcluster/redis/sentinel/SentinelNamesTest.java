@@ -7,6 +7,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
+import io.embeddedcluster.support.Promises;
 import io.lettuce.core.api.StatefulRedisConnection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,7 +124,7 @@ class SentinelNamesTest {
             redis.await().isRecovered();
 
             assertThat(redis.masterOf("any")).isEqualTo(redis.node(2));
-            redis.check();
+            Promises.checkEvenIfIdle(redis);
         }
     }
 }

@@ -83,6 +83,11 @@ public final class RequestChoice {
         return new RequestChoice(engine, active, nodes, request, apis, more, firing);
     }
 
+    /** Notes that the chain of calls has got its last call, although the system refuses this call. */
+    public void endChain() {
+        active.endChain();
+    }
+
     private boolean contains(EdgeRequest asked) {
         return apis.test(asked.api())
                 && about.values().stream().allMatch(subject -> subject.isIn().test(asked));

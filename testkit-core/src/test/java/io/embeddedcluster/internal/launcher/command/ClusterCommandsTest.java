@@ -7,7 +7,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.internal.command.Answer;
@@ -123,7 +122,6 @@ class ClusterCommandsTest {
                             () -> answer("disconnect " + id).equals("ok"));
             assertThat(answer("hold " + id)).isEqualTo("ok");
             assertThat(answer("status")).endsWith("faults=1");
-            cluster.faults().active().forEach(Fault::mayNotFire); // the session expires before its next request
             assertThat(answer("expire " + id)).isEqualTo("ok");
             assertThat(answer("expire " + id)).startsWith("error session " + id + " is not open");
             cluster.faults().heal();
