@@ -71,7 +71,12 @@ class OtherSystemsTest {
 
         Channel channel = factory.newConnection().createChannel();
         for (ClusterNode node : rabbit.nodes()) {
-            rabbit.faults().on(node).request(RabbitRequest.PUBLISH).once().loseAnswer();
+            rabbit.faults()
+                    .on(node)
+                    .request(RabbitRequest.PUBLISH)
+                    .once()
+                    .loseAnswer()
+                    .mayNotFire();
         }
         assertThatThrownBy(() -> publish(channel, "hat")).hasMessageContaining("connection");
 

@@ -269,13 +269,19 @@ public abstract class SystemContract<C extends RunningCluster> {
             ClusterNode node = receiver(cluster);
             if (!hasServers()) {
                 assertThatThrownBy(node::kill).isInstanceOf(UnsupportedOperationException.class);
-                Fault lag = cluster.faults().lag(node, SHORT).until(Event.ofKind("connection-ready"));
+                Fault lag = cluster.faults()
+                        .lag(node, SHORT)
+                        .until(Event.ofKind("connection-ready"))
+                        .mayNotFire();
                 try (Client client = connect(cluster)) {
                     work(cluster, client, "the fault has ended", () -> !lag.isActive());
                 }
                 return;
             }
-            Fault lag = cluster.faults().lag(node, SHORT).until(Event.ofKind("kill"));
+            Fault lag = cluster.faults()
+                    .lag(node, SHORT)
+                    .until(Event.ofKind("kill"))
+                    .mayNotFire();
 
             node.kill();
 
