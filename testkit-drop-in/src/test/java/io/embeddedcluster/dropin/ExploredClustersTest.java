@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.kafka.test.EmbeddedKafkaBroker;
+import org.springframework.kafka.test.context.EmbeddedKafka;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.junit.jupiter.Container;
@@ -33,7 +37,10 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.utility.DockerImageName;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.params.XReadGroupParams;
 
 /** The switch explores each cluster that a test uses. A builder or a container can start the cluster, for one test or for many. */
 @Timeout(300)
@@ -181,7 +188,70 @@ class ExploredClustersTest {
         Build build =
                 Build.withSwitch(OneRecordTestCase.class, "answer,request,leader,close-,outage,restart-,refuse-,then");
         assertThat(build.failures).as(build.summary()).isEmpty();
-        assertThat(build.summary()).containsPattern("passed: .*lose-last-replica");
+        assertThat(build.summary())
+                .containsPattern("passed: .*lose-last-replica")
+                .contains("3 brokers stand for the one broker of the test, and sync each record.");
+    }
+
+    @Test
+    void brokersThatTheTestHasChosenAreNoMoreDurable() {
+        Build build = Build.withSwitch(
+                ThreeBrokersTestCase.class, "answer,request,leader,close-,outage,restart-,refuse-,then");
+
+        assertThat(build.summary()).contains("bug: lose-last-replica").doesNotContain("sync each record");
+    }
+
+    @EmbeddedKafka(count = 3, topics = "orders", partitions = 1, brokerProperties = "min.insync.replicas=1")
+    static class ThreeBrokersTestCase {
+        @Test
+        void test(EmbeddedKafkaBroker kafka) throws Exception {
+            OneRecordTestCase.storeOrder(kafka, kafka.getBrokersAsString());
+        }
+    }
+
+    @Test
+    void redisWithoutPersistenceComesBackEmpty() {
+        Build build =
+                Build.withSwitch(GroupTestCase.class, "XGROUP,answer,request,close-,late,outage,restart-,loading,then");
+
+        assertThat(build.summary())
+                .contains("The testkit has added one, so that a restart keeps the input of the test.")
+                .contains("bug: lose-data")
+                .doesNotContain("also=lose-data");
+    }
+
+    /** Creates its group only once, and so never works again on an empty server. */
+    @Testcontainers
+    static class GroupTestCase {
+        @Container
+        final GenericContainer<?> redis = redis();
+
+        @Test
+        void test() throws InterruptedException {
+            retrying(address(redis), client -> client.xgroupCreate("jobs", "workers", new StreamEntryID(), true));
+            CountDownLatch done = new CountDownLatch(1);
+            ScheduledExecutorService application = Executors.newSingleThreadScheduledExecutor();
+            try {
+                application.execute(() -> work(application, done));
+                assertThat(done.await(2, TimeUnit.SECONDS)).isTrue();
+            } finally {
+                application.shutdownNow();
+            }
+        }
+
+        private void work(ScheduledExecutorService application, CountDownLatch done) {
+            try (Jedis client = new Jedis(HostAndPort.from(address(redis)))) {
+                client.xadd("jobs", StreamEntryID.NEW_ENTRY, Map.of("order", "coat"));
+                client.xreadGroup(
+                        "workers",
+                        "me",
+                        new XReadGroupParams(),
+                        Map.of("jobs", StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY));
+                done.countDown();
+            } catch (JedisException failure) {
+                application.schedule(() -> work(application, done), 200, TimeUnit.MILLISECONDS);
+            }
+        }
     }
 
     @Testcontainers
@@ -193,10 +263,12 @@ class ExploredClustersTest {
 
         @Test
         void test() throws Exception {
+            storeOrder(kafka, kafka.getBootstrapServers());
+        }
+
+        static void storeOrder(Object kafka, String servers) throws Exception {
             try (KafkaProducer<String, String> shop = new KafkaProducer<>(
-                    Map.of("bootstrap.servers", kafka.getBootstrapServers()),
-                    new StringSerializer(),
-                    new StringSerializer())) {
+                    Map.of("bootstrap.servers", servers), new StringSerializer(), new StringSerializer())) {
                 shop.send(new ProducerRecord<>("orders", "a coat")).get();
             }
             Thread.sleep(5_000); // The fault goes on after the answer. A worker skips this time.

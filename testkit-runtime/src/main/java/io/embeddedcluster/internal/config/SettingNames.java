@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.config;
 
+import io.embeddedcluster.internal.text.Shown;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -122,7 +123,7 @@ public final class SettingNames {
         }
         if (!names.isEmpty()) {
             // Many tests have no logger, and scripts read the standard output of a program.
-            System.err.println("The testkit has no setting of this name: " + String.join(", ", names));
+            System.err.println(Shown.line("The testkit has no setting of this name: " + String.join(", ", names)));
         }
     }
 

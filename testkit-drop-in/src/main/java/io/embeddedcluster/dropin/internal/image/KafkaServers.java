@@ -65,15 +65,15 @@ final class KafkaServers implements Servers {
             return new EmptyServers("an empty container, because the brokers have a quorum of their own", kafkaLog(id));
         }
         // A proxy in the network can stand for only one broker.
-        ClusterBuilder builder = setup.builder(1, recipe.surroundings().hasNetwork() ? 1 : Settings.brokersForOne())
-                .kafkaVersion(release)
-                .firstBrokerId(id);
+        int count = recipe.surroundings().hasNetwork() ? 1 : Settings.brokersForOne();
+        ClusterBuilder builder = setup.builder(1, count).kafkaVersion(release).firstBrokerId(id);
         KafkaServers servers = new KafkaServers(
                 recipe,
                 setup,
                 KafkaGroup.join(id, recipe.surroundings(), security, security.secure(builder)),
                 id,
                 release);
+        KafkaSetup.noteChanges(servers.cluster, 1, count);
         try {
             security.keys().ifPresent(servers::useKeys);
             setup.ports()

@@ -7,6 +7,7 @@ import io.embeddedcluster.dropin.internal.command.RedisCli;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.bridge.AddedDurability;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.redis.RedisCluster;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,6 +33,10 @@ import java.util.stream.IntStream;
 record RedisServers(RedisCluster redis, int port, String release, boolean hasAllSlots) implements Servers {
 
     private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
+    private static final AddedDurability FILE = new AddedDurability(
+            "The Redis of the container has no append-only file. The testkit has added one, so that a restart keeps the input of the test."
+                    + " The fault lose-data restarts a single server without its data instead.",
+            Set.of("lose-data"));
     private static final List<String> ALL_SLOTS =
             IntStream.range(0, 16_384).mapToObj(Integer::toString).toList();
 
@@ -56,8 +62,6 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         boolean lacksFile = !recipe.image().is("bitnami.*")
                 && !configs.containsKey(RedisConfigs.APPEND_ONLY)
                 && !Settings.ignores(RedisConfigs.APPEND_ONLY);
-        // The default of an image says nothing about production, so an exploration must not blame its losses on the
-        // application.
         boolean isExplored = configs.getOrDefault("save", "").isEmpty()
                 && (Settings.isSwitchOn() || Bridge.undeclaredRun().isPresent());
         if (lacksFile && !isExplored) {
@@ -71,6 +75,7 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         RedisServers servers = new RedisServers(builder.start(), port, release, slots.equals(ALL_SLOTS));
         if (lacksFile && isExplored) {
             Served.needSetting(servers.redis, Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY)));
+            Bridge.lasting().noteDurability(servers.redis, FILE);
         }
         if (isCluster && !servers.hasAllSlots) {
             servers.keepOnly(slots);

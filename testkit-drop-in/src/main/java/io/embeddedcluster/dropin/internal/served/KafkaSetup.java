@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin.internal.served;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.internal.bridge.AddedDurability;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.InvalidConfigException;
 import io.embeddedcluster.internal.config.WrongInputException;
@@ -12,6 +13,7 @@ import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -142,11 +144,30 @@ public record KafkaSetup(Map<String, String> configs) {
             OF_REPLICATION.forEach(
                     name -> builder.brokerConfig(name, Integer.toString(Math.min(MOST_REPLICAS, brokerCount))));
         }
-        if (Bridge.undeclaredRun().isPresent()) {
-            // The broker of a test says nothing about min.insync.replicas in production, so a loss of power must not be
-            // blamed on the application.
+        if (syncsEachRecord(givenCount, brokerCount)) {
             builder.brokerConfig("log.flush.interval.messages", "1");
         }
         return builder;
+    }
+
+    /**
+     * A single broker forces {@code min.insync.replicas=1} on a test. With further brokers, an exploration would blame the application for this value.
+     * If the test has chosen several brokers itself, it has also chosen their durability.
+     */
+    private static boolean syncsEachRecord(int givenCount, int brokerCount) {
+        return brokerCount != givenCount && Bridge.undeclaredRun().isPresent();
+    }
+
+    /** Tells an exploration what {@link #builder} has changed in a cluster. */
+    public static void noteChanges(Cluster cluster, int givenCount, int brokerCount) {
+        if (syncsEachRecord(givenCount, brokerCount)) {
+            Bridge.lasting()
+                    .noteDurability(
+                            cluster,
+                            new AddedDurability(
+                                    brokerCount
+                                            + " brokers stand for the one broker of the test, and sync each record. So the exploration does not test min.insync.replicas. To test it, give the test several brokers.",
+                                    Set.of()));
+        }
     }
 }

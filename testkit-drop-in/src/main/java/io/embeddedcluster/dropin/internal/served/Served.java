@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
+import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.sql.internal.setup.ContainerDatabase;
 import io.embeddedcluster.world.RunningCluster;
@@ -53,7 +54,7 @@ public final class Served {
     /** Prints one line, except in the many runs of an exploration. */
     public static void announce(String line) {
         if (Bridge.undeclaredRun().isEmpty()) {
-            System.out.println("testkit-drop-in: " + line); // many tests have no logger
+            System.out.println("testkit-drop-in: " + Shown.text(line)); // many tests have no logger
         }
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin.internal.spring;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.dropin.internal.served.AdvertisedPorts;
 import io.embeddedcluster.dropin.internal.served.ForwardedPort;
+import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.Served;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,10 @@ final class RunningBrokers implements AutoCloseable {
      */
     static RunningBrokers start(BrokerSpec spec, List<Integer> ports, Object key) {
         RunningBrokers brokers = new RunningBrokers(spec.builder(spec.setup()).start());
+        KafkaSetup.noteChanges(
+                brokers.cluster,
+                spec.annotation().count(),
+                brokers.cluster.brokers().size());
         try {
             brokers.open(ports);
             spec.zookeeperPort().ifPresent(port -> brokers.forward(port, brokers.cluster.quorumConnectString()));

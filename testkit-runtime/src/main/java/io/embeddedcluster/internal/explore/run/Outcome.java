@@ -53,7 +53,7 @@ public final class Outcome implements Serializable {
 
     private final SeenStores stores;
     private final boolean hasCleanupFailed;
-    private final List<String> remarksOnCode;
+    private final List<String> remarks;
 
     private Outcome(
             Kind kind,
@@ -63,7 +63,7 @@ public final class Outcome implements Serializable {
             @Nullable AssertionError report,
             SeenStores stores,
             boolean hasCleanupFailed,
-            List<String> remarksOnCode) {
+            List<String> remarks) {
         this.kind = kind;
         this.text = text;
         this.result = result;
@@ -71,7 +71,7 @@ public final class Outcome implements Serializable {
         this.report = report;
         this.stores = stores;
         this.hasCleanupFailed = hasCleanupFailed;
-        this.remarksOnCode = remarksOnCode;
+        this.remarks = remarks;
     }
 
     private static Outcome of(Kind kind, String text) {
@@ -112,38 +112,31 @@ public final class Outcome implements Serializable {
     }
 
     Outcome with(Picture picture) {
-        return new Outcome(kind, text, result, picture, report, stores, hasCleanupFailed, remarksOnCode);
+        return new Outcome(kind, text, result, picture, report, stores, hasCleanupFailed, remarks);
     }
 
     /** {@return this outcome with further stores that the run has used} */
     public Outcome with(SeenStores more) {
-        return new Outcome(kind, text, result, page, report, stores.plus(more), hasCleanupFailed, remarksOnCode);
+        return new Outcome(kind, text, result, page, report, stores.plus(more), hasCleanupFailed, remarks);
     }
 
     /** {@return this outcome for a run whose test has failed after its method} */
     public Outcome withFailedCleanup() {
-        return new Outcome(kind, text, result, page, report, stores, true, remarksOnCode);
+        return new Outcome(kind, text, result, page, report, stores, true, remarks);
     }
 
-    Outcome withRemarksOnCode(List<String> sentences) {
+    Outcome withRemarks(List<String> sentences) {
         return new Outcome(kind, text, result, page, report, stores, hasCleanupFailed, sentences);
     }
 
     Outcome asShown(boolean failsTest) {
         return new Outcome(
-                failsTest ? Kind.REPORTED : Kind.WARNED,
-                text,
-                result,
-                page,
-                null,
-                stores,
-                hasCleanupFailed,
-                remarksOnCode);
+                failsTest ? Kind.REPORTED : Kind.WARNED, text, result, page, null, stores, hasCleanupFailed, remarks);
     }
 
     /** {@return this outcome with a failure that the user must see, because its worker cannot show it} */
     public Outcome withReport(AssertionError failure) {
-        return new Outcome(kind, text, result, page, failure, stores, hasCleanupFailed, remarksOnCode);
+        return new Outcome(kind, text, result, page, failure, stores, hasCleanupFailed, remarks);
     }
 
     /** {@return the kind of the end} */
@@ -222,9 +215,9 @@ public final class Outcome implements Serializable {
         return stores;
     }
 
-    /** {@return sentences that say which modules count as the test or as the application, if this is not certain} */
-    public List<String> remarksOnCode() {
-        return remarksOnCode;
+    /** {@return sentences about the modules whose side is not certain, and about the servers that differ from the set-up of the test} */
+    public List<String> remarks() {
+        return remarks;
     }
 
     /** {@return whether the cleanup of the test has failed, or may not have run} */

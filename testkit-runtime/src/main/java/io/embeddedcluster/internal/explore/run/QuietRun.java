@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.run;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.HostedApplication;
+import io.embeddedcluster.internal.bridge.AddedDurability;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.catalog.RunLimits;
@@ -186,10 +187,7 @@ public final class QuietRun extends Run {
                             isBaseline ? baseline(trial, counter, countsOfSetUp, log, called.methods()) : null;
                     check(world);
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
-                    end(Outcome.passed(baseline, page)
-                            .with(databases(world))
-                            .withRemarksOnCode(
-                                    callers.code().map(TestCode::remarks).orElse(List.of())));
+                    end(Outcome.passed(baseline, page).with(databases(world)).withRemarks(remarks(world, callers)));
                 }
             }
         };
@@ -201,6 +199,16 @@ public final class QuietRun extends Run {
             lastWaitBeginNanos = wait.beginNanos();
         }
         return Duration.ZERO;
+    }
+
+    private static List<String> remarks(JoinedWorld world, RequestCallers callers) {
+        return Stream.concat(
+                        callers.code().stream().flatMap(code -> code.remarks().stream()),
+                        world.members().stream()
+                                .flatMap(member -> Bridge.lasting().durabilityOf(member.cluster()).stream())
+                                .map(AddedDurability::remark))
+                .distinct()
+                .toList();
     }
 
     private static SeenStores databases(JoinedWorld world) {

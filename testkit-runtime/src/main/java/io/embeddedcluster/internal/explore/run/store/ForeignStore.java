@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.run.store;
 
 import io.embeddedcluster.internal.host.live.OwnPorts;
+import io.embeddedcluster.internal.text.Secrets;
 import java.io.Serializable;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -35,10 +36,7 @@ public record ForeignStore(Kind kind, String place) implements Serializable {
 
     /** {@return the database of a URL; empty if it lives in memory, or if the testkit serves it} */
     public static Optional<ForeignStore> database(String url) {
-        // Each driver has its own syntax for options, and any option can be a password.
-        String place = url.replaceFirst("(?s)[?;:,(][\\w.]+=.*", "")
-                .replaceFirst("(?s)(//|thin:|oci:).*@", "$1")
-                .replaceFirst("(?s)[?;].*", "");
+        String place = Secrets.bareUrl(url);
         Matcher local = LOCAL_PORT.matcher(place);
         return NOT_LASTING.matcher(place).matches() || (local.find() && OwnPorts.have(Integer.parseInt(local.group(1))))
                 ? Optional.empty()

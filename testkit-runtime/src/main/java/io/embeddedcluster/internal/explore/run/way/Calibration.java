@@ -245,8 +245,7 @@ public final class Calibration {
                     .orElse(reason);
             String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
                     + second().baseline().orElseThrow().adviceOnData();
-            List<String> all = Stream.concat(
-                            Stream.of(remarks.strip(), leftoverRemark), second().remarksOnCode().stream())
+            List<String> all = Stream.concat(Stream.of(remarks.strip(), leftoverRemark), second().remarks().stream())
                     .filter(text -> !text.isEmpty())
                     .toList();
             return Optional.of(new Calibrated(way, first, second(), stores, all, hasRunInOwnJvm));
