@@ -83,6 +83,25 @@ class EffectVerdictsTest {
     }
 
     @Test
+    void theWorkOfAnEarlierTestNeitherPassesNorFailsTheNextTest() {
+        Effects<String> shipped = cluster.effects("shipped");
+        send("orders", "ann", "order-1");
+        shipped.add("order-1");
+        shipped.add("order-1");
+        ClusterParts.of(cluster).engine().forgetEarlierTests();
+
+        assertThatThrownBy(() -> shipped.check().atLeastOnce("orders")).hasMessageContaining("has compared nothing");
+
+        send("orders", "ann", "order-2");
+        shipped.add("order-2");
+        assertThat(shipped.check().happenedOnceFor("orders").isValid()).isTrue();
+
+        send("orders", "ann", "order-1");
+        shipped.add("order-1");
+        assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders")).hasMessageContaining("order-1");
+    }
+
+    @Test
     void aRecordThatRetentionHasDeletedStillNeedsItsEffect() {
         Effects<String> shipped = cluster.effects("shipped");
         sendOrdersThatRetentionDeletes();

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -38,6 +40,10 @@ public final class EffectCheck {
     private final Collection<LeaderLog> logs;
     private final long nowMicros;
     private final Map<String, List<Effect>> effects = new LinkedHashMap<>();
+
+    /** The names whose records and effects all belong to earlier tests. These tests have judged them. */
+    private final Set<String> settled = new HashSet<>();
+
     private final EffectNames names;
     private final Map<String, List<InputRecord>> records;
     private final Deliveries deliveries;
@@ -61,6 +67,19 @@ public final class EffectCheck {
         deleted = new DeletedRecords(evidence, names, question.topics());
         origins = new RecordOrigins(evidence);
         forwards = new Forwards(evidence);
+        effects.keySet().stream().filter(this::isSettled).forEach(settled::add);
+        effects.keySet().removeAll(settled);
+        records.keySet().removeAll(settled);
+    }
+
+    private boolean isSettled(String name) {
+        return effects.getOrDefault(name, List.of()).stream()
+                        .noneMatch(
+                                effect -> evidence.isOfPresentTest(effect.call().beginMicros()))
+                && Stream.concat(
+                                recordsOf(name).stream().map(origins::of),
+                                deleted.named(name).stream().map(RecordOrigins::of))
+                        .noneMatch(origin -> evidence.isOfPresentTest(origin.micros()));
     }
 
     /**
@@ -320,7 +339,9 @@ public final class EffectCheck {
                         FindingKind.INCOMPLETE_HISTORY,
                         () -> Story.of("", "", nowMicros, gap + ", so they may lack their effects")));
         deleted.byName().forEach((name, same) -> {
-            if (!effects.containsKey(name) && recordsOf(name).stream().noneMatch(InputRecord::isDue)) {
+            if (!effects.containsKey(name)
+                    && !settled.contains(name)
+                    && recordsOf(name).stream().noneMatch(InputRecord::isDue)) {
                 same.stream()
                         .filter(record -> record.fate() != BatchFate.ABORTED)
                         .findFirst()
@@ -379,6 +400,8 @@ public final class EffectCheck {
         sent.stream()
                 .flatMap(record -> names.of(attempt, record).stream())
                 .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
+                .filter(name -> !settled.contains(name)
+                        || evidence.isOfPresentTest(attempt.call().beginMicros()))
                 .forEach(name -> findings.broken(
                         FindingKind.MISSING_EFFECT,
                         () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)

@@ -111,12 +111,16 @@ public final class Evidence {
         return this;
     }
 
+    boolean isOfPresentTest(long micros) {
+        return micros >= testBeginMicros;
+    }
+
     /** {@return the sends of the present test to deleted topics with one of these names} The evidence must have all logs of the present topics. */
     List<Send> sendsToFormerTopics(List<String> topics) {
         return writes.keySet().stream()
                 .filter(partition -> topics.contains(partition.topic()) && !logs.containsKey(partition))
                 .flatMap(partition -> sends(LeaderLog.empty(partition)).stream())
-                .filter(send -> send.first().call().beginMicros() >= testBeginMicros)
+                .filter(send -> isOfPresentTest(send.first().call().beginMicros()))
                 .toList();
     }
 
