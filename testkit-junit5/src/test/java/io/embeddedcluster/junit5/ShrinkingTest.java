@@ -50,7 +50,8 @@ class ShrinkingTest {
         assertThat(text)
                 .as(() -> "after " + results.testEvents().aborted().list())
                 .matches("(?s)The smallest schedule that fails has 1 of \\d+ faults, and failed in 10 of 10 runs\\..*")
-                .contains("seed = " + CLUSTER_SEEDS.iterator().next() + "L", ": REFUSE of broker-1", "ofMillis(10)");
+                .contains("seed = " + CLUSTER_SEEDS.iterator().next() + "L", ": REFUSE of broker-1", "ofMillis(10)")
+                .doesNotContain("check()");
 
         String code = text.substring(text.indexOf("\n\n")).replace("// the test's code", "test.run();");
         try (URLClassLoader loader = compile(code, directory);

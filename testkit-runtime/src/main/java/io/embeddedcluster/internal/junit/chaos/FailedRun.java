@@ -61,7 +61,12 @@ record FailedRun(
                         : "")
                 + "try (Fault smallest = " + schedule.shrunkTo(candidate).code(variable) + ".start()) {\n"
                 + "    // the test's code\n"
-                + "}\n"
-                + variable + ".check();";
+                + "}"
+                + (isOfFinalCheck() ? "\n" + variable + ".check();" : "");
+    }
+
+    /** Otherwise the test shows its failure by itself, and a check may have nothing to compare. */
+    private boolean isOfFinalCheck() {
+        return symptom.anomaly().isPresent() && symptom.lines().isEmpty();
     }
 }
