@@ -52,7 +52,7 @@ public final class PostgresPrograms {
     private PostgresPrograms(Path home, boolean isUnpacked) throws IOException {
         boolean unusedHasModes = folder.toFile().setExecutable(true, !isRoot);
         bin = !isUnpacked ? home : (isRoot ? copyForServer(home) : home).resolve("bin");
-        String version = execute(command("initdb", List.of("--version")));
+        String version = execute(List.of(bin.resolve("initdb").toString(), "--version"));
         Matcher number = MAJOR.matcher(version);
         if (!number.find()) {
             throw new IOException(bin + " has " + version + " (expected: the programs of PostgreSQL)");
