@@ -113,7 +113,10 @@ class ApplicationTest {
     }
 
     @Test
-    @EmbeddedCluster(brokers = 0, quorum = 3)
+    @EmbeddedCluster(
+            brokers = 0,
+            quorum = 3,
+            topics = {})
     void curatorLearnsOnlyTheAddressesOfItsInstance(World world) throws Exception {
         String servers = world.application("tool", 1, started -> () -> {})
                 .instance(1)
