@@ -86,7 +86,7 @@ class OutsideServerTest {
     private void assertRefused(ChildBuild build, long ordinaryCount) {
         assertThat(callCount()).as(build.output()).isEqualTo(ordinaryCount);
         assertThat(build.output())
-                .containsPattern("FAILED .* has tried to reach " + payments.addresses() + ", .* add -D" + line)
+                .containsPattern("FAILED .* has tried to reach " + payments.addresses() + ", .* Add -D" + line + " if")
                 .doesNotContain("  Fault  ");
     }
 

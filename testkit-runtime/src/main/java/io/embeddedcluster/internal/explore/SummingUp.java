@@ -70,7 +70,11 @@ record SummingUp(
         Baselines baselines = search.baselines();
         return Stream.of(
                         calibrated.stores().warning().stream(),
-                        search.runs().reasonToStop().map("The exploration has stopped, because "::concat).stream(),
+                        search
+                                .runs()
+                                .reasonToStop()
+                                .map(reason -> "The exploration has stopped, because " + reason + ".")
+                                .stream(),
                         calibrated.remarks().stream(),
                         search.way().remarkOn(baselines.hold()).stream(),
                         Stream.of(

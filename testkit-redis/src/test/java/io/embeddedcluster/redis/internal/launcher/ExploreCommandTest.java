@@ -332,7 +332,7 @@ class ExploreCommandTest {
 
             assertThat(refused.status()).isOne();
             assertThat(refused.output())
-                    .contains("add --outside 127.0.0.1:" + port)
+                    .contains("Add --outside 127.0.0.1:" + port)
                     .doesNotContain("run 2, ");
             assertThat(named.output())
                     .containsSubsequence(

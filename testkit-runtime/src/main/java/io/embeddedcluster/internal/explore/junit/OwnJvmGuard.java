@@ -28,8 +28,8 @@ final class OwnJvmGuard {
         } catch (IOException refusal) {
             throw PlanException.toMend(
                     "only the testkit's agent can keep the repeats away from servers outside the test, but "
-                            + refusal.getMessage() + ". If the repeats may reach each server, add "
-                            + NamedServers.OPTION + "*");
+                            + refusal.getMessage() + ". Add "
+                            + NamedServers.OPTION + "* if the repeats may reach each server");
         }
     }
 

@@ -79,14 +79,14 @@ public final class Runs {
         List<String> forbidden = outcome.stores().places(Kind.FORBIDDEN);
         if (!forbidden.isEmpty()) {
             stop("the run \"" + run.name() + "\" has tried to reach " + String.join(" and ", forbidden)
-                    + ", which neither the testkit nor the test has started. If each repeat of the test may do this, add "
-                    + own.outsideOption() + named.with(forbidden));
+                    + ", which neither the testkit nor the test has started. Add "
+                    + own.outsideOption() + named.with(forbidden) + " if each repeat of the test may do this");
             return outcome.isReported() ? outcome : Outcome.NOT_BEGUN;
         }
         if (outcome.mayHaveLeftData()
                 && (guardsStores || (run.hasFaults() && outcome.stores().have(Kind.SERVER)))) {
             stop("the cleanup of the test may not have finished in the run \"" + run.name()
-                    + "\". Check the data in the stores that the testkit does not restore.");
+                    + "\". Check the data in the stores that the testkit does not restore");
         }
         return outcome;
     }

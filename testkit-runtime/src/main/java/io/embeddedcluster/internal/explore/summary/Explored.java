@@ -110,7 +110,7 @@ public final class Explored {
 
     /** {@return why the exploration fails a build, apart from its finds} */
     public Optional<String> complaint(Failures failures) {
-        return stop.map(reason -> summary.title() + "stopped, because " + Shown.line(reason))
+        return stop.map(reason -> summary.title() + "stopped, because " + Shown.line(reason) + ".")
                 .or(() -> needsMending && failures.hasAny() ? summary.notExplored() : summary.complaint(failures));
     }
 

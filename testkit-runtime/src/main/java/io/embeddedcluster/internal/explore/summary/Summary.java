@@ -159,7 +159,8 @@ public record Summary(
 
     /** {@return the reason and the remedy, if no case was judged} */
     public Optional<String> whyUnexplored() {
-        return Optional.of(obstacle.isEmpty() ? whyWithoutResult() : obstacle).filter(any -> isWithoutResult());
+        return Optional.of(obstacle.isEmpty() ? whyWithoutResult() : obstacle + ".")
+                .filter(any -> isWithoutResult());
     }
 
     private String whyWithoutResult() {
