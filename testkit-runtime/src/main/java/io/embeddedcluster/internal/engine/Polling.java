@@ -88,10 +88,10 @@ public final class Polling {
     /** As {@link #ask}, for an expensive question: the pause is fixed, and events do not shorten it. */
     public static <T> T askEvery(
             Duration pause, String what, Duration timeout, Supplier<T> question, Predicate<T> isGood) {
-        long deadlineNanos = UnpausedTime.nanos() + timeout.toNanos();
+        long deadlineNanos = nowNanos() + timeout.toNanos();
         T answer = question.get();
-        while (!isGood.test(answer) && deadlineNanos - UnpausedTime.nanos() > 0) {
-            sleep(what, Math.min(pause.toNanos(), deadlineNanos - UnpausedTime.nanos()));
+        while (!isGood.test(answer) && deadlineNanos - nowNanos() > 0) {
+            sleep(what, Math.min(pause.toNanos(), deadlineNanos - nowNanos()));
             answer = question.get();
         }
         return answer;
@@ -104,33 +104,38 @@ public final class Polling {
     /** A pause counts from the start of its question, so a question that waits itself, such as the poll of a consumer, is not slowed down. */
     private static <T> T repeat(
             String what, Duration timeout, Supplier<T> question, Predicate<T> isGood, ToLongBiFunction<T, Long> pause) {
-        long startNanos = UnpausedTime.nanos();
+        long startNanos = nowNanos();
         long deadlineNanos = startNanos + timeout.toNanos();
         while (true) {
             CountDownLatch event = Wakeups.next();
-            long askedNanos = UnpausedTime.nanos();
+            long askedNanos = nowNanos();
             T answer = question.get();
-            if (isGood.test(answer) || deadlineNanos - UnpausedTime.nanos() <= 0) {
+            if (isGood.test(answer) || deadlineNanos - nowNanos() <= 0) {
                 return answer;
             }
             long pauseNanos = Math.min(pause.applyAsLong(answer, askedNanos - startNanos), deadlineNanos - askedNanos);
-            long restNanos = askedNanos + pauseNanos - UnpausedTime.nanos();
+            long restNanos = askedNanos + pauseNanos - nowNanos();
             if (restNanos <= SHORTEST_PAUSE_NANOS || awaitLatch(what, event, restNanos)) {
-                sleep(what, Math.min(SHORTEST_PAUSE_NANOS, deadlineNanos - UnpausedTime.nanos()));
+                sleep(what, Math.min(SHORTEST_PAUSE_NANOS, deadlineNanos - nowNanos()));
             }
         }
     }
 
     /** On JDK 17, {@code Thread.sleep} rounds up to whole milliseconds. */
+    /** A worker prolongs a wait by showing an earlier time to the classes on its stack. So this class must read the clock itself. */
+    private static long nowNanos() {
+        return System.nanoTime() - UnpausedTime.pausedNanos();
+    }
+
     private static void sleep(String what, long nanos) {
         boolean unusedIsOpen = awaitLatch(what, new CountDownLatch(1), nanos);
     }
 
     private static boolean awaitLatch(String what, CountDownLatch latch, long nanos) {
-        long deadlineNanos = UnpausedTime.nanos() + nanos;
+        long deadlineNanos = nowNanos() + nanos;
         try {
-            while (!latch.await(UnpausedTime.nanosToBlock(deadlineNanos), TimeUnit.NANOSECONDS)) {
-                if (deadlineNanos - UnpausedTime.nanos() <= 0) {
+            while (!latch.await(UnpausedTime.nanosToBlock(deadlineNanos - nowNanos()), TimeUnit.NANOSECONDS)) {
+                if (deadlineNanos - nowNanos() <= 0) {
                     return false;
                 }
             }

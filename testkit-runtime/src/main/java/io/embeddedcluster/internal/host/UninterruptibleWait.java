@@ -33,7 +33,7 @@ public final class UninterruptibleWait {
         try {
             while (true) {
                 try {
-                    boolean isDone = wait.await(UnpausedTime.nanosToBlock(deadlineNanos));
+                    boolean isDone = wait.await(UnpausedTime.nanosToBlock(deadlineNanos - UnpausedTime.nanos()));
                     if (isDone || deadlineNanos - UnpausedTime.nanos() <= 0) {
                         return isDone;
                     }

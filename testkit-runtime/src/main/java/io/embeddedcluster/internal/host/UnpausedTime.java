@@ -22,18 +22,22 @@ public final class UnpausedTime {
     private UnpausedTime() {}
 
     /** {@return the time} Only differences have a meaning. */
-    public static synchronized long nanos() {
+    public static long nanos() {
+        return System.nanoTime() - pausedNanos();
+    }
+
+    /** {@return the sum of all pauses so far} */
+    public static synchronized long pausedNanos() {
         long now = System.nanoTime();
         if (witnessCount > 0) {
             pausedNanos += Math.max(0, now - lastReadingNanos - LONGEST_GAP_NANOS);
         }
         lastReadingNanos = now;
-        return now - pausedNanos;
+        return pausedNanos;
     }
 
     /** {@return how long a thread may block before it reads the time again} So a wait also ends if all witnesses hang. */
-    public static synchronized long nanosToBlock(long deadlineNanos) {
-        long leftNanos = deadlineNanos - nanos();
+    public static synchronized long nanosToBlock(long leftNanos) {
         return witnessCount > 0 ? Math.min(leftNanos, LONGEST_GAP_NANOS / 2) : leftNanos;
     }
 
