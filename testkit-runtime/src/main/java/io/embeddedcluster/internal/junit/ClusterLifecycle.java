@@ -58,17 +58,11 @@ abstract class ClusterLifecycle extends FailureReports
         if (faults != before) {
             faults.testBegins();
             store.put(FaultCleanup.class, faults);
-            ClusterDeclaration.store(system, outermostClass(context)).put(FAULTS_OF_CLASS, faults);
+            ClusterDeclaration.store(system, ClusterDeclaration.outermostClass(context))
+                    .put(FAULTS_OF_CLASS, faults);
             markBeginning(context);
             FilledFields.followCluster(system, context);
         }
-    }
-
-    private static ExtensionContext outermostClass(ExtensionContext context) {
-        return context.getParent()
-                .filter(parent -> parent.getTestClass().isPresent())
-                .map(ClusterLifecycle::outermostClass)
-                .orElse(context);
     }
 
     /** Remembers when a test begins, so that its failure does not show the findings of earlier tests. */

@@ -158,7 +158,7 @@ public record KafkaSetup(Map<String, String> configs) {
         return brokerCount != givenCount && Bridge.undeclaredRun().isPresent();
     }
 
-    /** Tells an exploration what {@link #builder} has changed in a cluster. */
+    /** Notes for the summary of an exploration what {@link #builder} has changed in a cluster. */
     public static void noteChanges(Cluster cluster, int givenCount, int brokerCount) {
         if (syncsEachRecord(givenCount, brokerCount)) {
             Bridge.lasting()

@@ -55,7 +55,7 @@ public final class JunitExplorer {
         }
     }
 
-    /** JUnit's launcher is about to begin tests that explore. Each server that listens already is none of theirs. */
+    /** JUnit's launcher is about to begin tests that explore. They have not started the servers that listen already. */
     public static void noteOpenPorts() {
         OpenPorts unusedAreKept = ExploringJvm.get().earlierPorts();
     }

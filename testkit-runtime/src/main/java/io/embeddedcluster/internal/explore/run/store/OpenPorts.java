@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * The TCP ports of all processes of this machine at one moment.
  *
- * @param listeners for each port at which a server listens, a text that tells this server from a later server at the same port
+ * @param listeners for each port at which a server listens, a text that differs for a later server at the same port
  * @param connected the own ports of all connections
  */
 public record OpenPorts(Map<Integer, String> listeners, Set<Integer> connected) implements Serializable {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Tells whether a build ends without a result. A JVM does not know whether a further module, a further fork or Failsafe follows. So each JVM
+ * Decides whether a build ends without a result. A JVM does not know whether a further module, a further fork or Failsafe follows. So each JVM
  * enters its test classes into a file, and the build is over when the file has each test class of the project.
  */
 public final class TestRoll {
