@@ -73,7 +73,14 @@ public final class Polling {
 
     /** As {@link #awaitAny}, for a latch. */
     public static boolean awaitOpen(String what, Duration timeout, CountDownLatch latch) {
-        return latch.getCount() == 0 || awaitLatch(what, latch, timeout.toNanos());
+        long deadlineNanos = nowNanos() + timeout.toNanos();
+        while (latch.getCount() > 0
+                && !awaitLatch(what, latch, UnpausedTime.nanosToBlock(deadlineNanos - nowNanos()))) {
+            if (deadlineNanos - nowNanos() <= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -115,31 +122,25 @@ public final class Polling {
             }
             long pauseNanos = Math.min(pause.applyAsLong(answer, askedNanos - startNanos), deadlineNanos - askedNanos);
             long restNanos = askedNanos + pauseNanos - nowNanos();
-            if (restNanos <= SHORTEST_PAUSE_NANOS || awaitLatch(what, event, restNanos)) {
+            if (restNanos <= SHORTEST_PAUSE_NANOS || awaitLatch(what, event, UnpausedTime.nanosToBlock(restNanos))) {
                 sleep(what, Math.min(SHORTEST_PAUSE_NANOS, deadlineNanos - nowNanos()));
             }
         }
     }
 
-    /** On JDK 17, {@code Thread.sleep} rounds up to whole milliseconds. */
     /** A worker prolongs a wait by showing an earlier time to the classes on its stack. So this class must read the clock itself. */
     private static long nowNanos() {
         return System.nanoTime() - UnpausedTime.pausedNanos();
     }
 
+    /** On JDK 17, {@code Thread.sleep} rounds up to whole milliseconds. */
     private static void sleep(String what, long nanos) {
         boolean unusedIsOpen = awaitLatch(what, new CountDownLatch(1), nanos);
     }
 
     private static boolean awaitLatch(String what, CountDownLatch latch, long nanos) {
-        long deadlineNanos = nowNanos() + nanos;
         try {
-            while (!latch.await(UnpausedTime.nanosToBlock(deadlineNanos - nowNanos()), TimeUnit.NANOSECONDS)) {
-                if (deadlineNanos - nowNanos() <= 0) {
-                    return false;
-                }
-            }
-            return true;
+            return latch.await(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EngineException("interrupted while waiting until " + what, e);
