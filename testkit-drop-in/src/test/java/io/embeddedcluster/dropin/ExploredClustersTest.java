@@ -47,7 +47,7 @@ import redis.clients.jedis.params.XReadGroupParams;
 @Tag("explores")
 @Tag("comparison")
 class ExploredClustersTest {
-    private static final String OTHER_FAULTS = "GET,DEL,close-,late-,outage,restart-,loading,then";
+    private static final String OTHER_FAULTS = "GET,DEL,lose-data,close-,late-,outage,restart-,loading,then";
 
     private static GenericContainer<?> redis() {
         return new GenericContainer<>("redis:7").withExposedPorts(6379);
