@@ -223,18 +223,6 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <!-- The class is in testkit-core: its file only says what javac must know of it. -->
-              <excludes>
-                <exclude>io/embeddedcluster/Node.java</exclude>
-              </excludes>
-              <implicit>none</implicit>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

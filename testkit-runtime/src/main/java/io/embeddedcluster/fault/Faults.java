@@ -1,18 +1,11 @@
 package io.embeddedcluster.fault;
 
-import io.embeddedcluster.Node;
-
 /**
  * Injects faults into a cluster of brokers and quorum nodes.
  *
  * <p>Threading: as {@link ClusterFaults}.
  */
 public interface Faults extends ClusterFaults {
-
-    // Programs that were compiled before FaultTarget existed call this method.
-    default Fault isolate(Node node) {
-        return isolate((FaultTarget) node);
-    }
 
     /**
      * Selects a node, to disturb its work or the requests to it.
