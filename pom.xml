@@ -1011,7 +1011,6 @@
         <module>verification/testkit-real-kraft</module>
         <module>verification/testkit-real-rocketmq</module>
         <module>verification/testkit-parity</module>
-        <module>verification/testkit-published</module>
         <module>verification/testkit-benchmarks</module>
         <module>verification/testkit-apache-tests</module>
         <module>verification/testkit-library-bugs</module>

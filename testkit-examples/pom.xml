@@ -110,20 +110,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Only for the order of the build: PublishedApiTest reads the classes of this module. -->
-      <groupId>io.embeddedcluster</groupId>
-      <artifactId>testkit-drop-in</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>org.zeromq</groupId>
       <artifactId>jeromq</artifactId>
       <version>${jeromq.version}</version>

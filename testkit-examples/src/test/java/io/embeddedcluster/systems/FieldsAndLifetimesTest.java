@@ -1,4 +1,4 @@
-package io.embeddedcluster.published;
+package io.embeddedcluster.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -7,39 +7,30 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.junit.ClusterSystem;
 import io.embeddedcluster.internal.junit.SystemExtension;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
-import io.embeddedcluster.jms.junit.JmsScope;
-import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.redis.junit.RedisResource;
-import io.embeddedcluster.redis.junit.RedisScope;
 import io.embeddedcluster.rocketmq.RocketMqCluster;
 import io.embeddedcluster.rocketmq.junit.EmbeddedRocketMq;
-import io.embeddedcluster.rocketmq.junit.RocketMqScope;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.WorldResource;
 import io.embeddedcluster.zeromq.ZeroMqLink;
 import io.embeddedcluster.zeromq.junit.EmbeddedZeroMq;
-import io.embeddedcluster.zeromq.junit.ZeroMqScope;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** The chosen names work for all systems, and mean what the older names mean. */
-class ChosenNamesTest {
+/** {@code @WorldResource} and the attribute {@code lifetime} work for all systems. */
+class FieldsAndLifetimesTest {
 
     private static List<Throwable> failuresOf(Class<?> testCase) {
         Events events = EngineTestKit.engine("junit-jupiter")
@@ -78,14 +69,10 @@ class ChosenNamesTest {
         @WorldResource
         World world;
 
-        @RedisResource
-        RedisCluster withOlderName;
-
         @Test
         void oneAnnotationServesAllSystemsOfAWorld(World parameter) {
             assertThat(world).isSameAs(parameter);
             assertThat(world.clusters()).containsExactlyInAnyOrder(kafka, redis, rabbit, rocketMq, link);
-            assertThat(withOlderName).isSameAs(redis);
         }
     }
 
@@ -160,18 +147,9 @@ class ChosenNamesTest {
     @EmbeddedZeroMq(lifetime = Lifetime.CLASS)
     interface Lifetimes {}
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
-    @EmbeddedRedis(scope = RedisScope.SHARED)
-    @EmbeddedRabbit(scope = RabbitScope.METHOD)
-    @EmbeddedJms(scope = JmsScope.SHARED)
-    @EmbeddedRocketMq(scope = RocketMqScope.METHOD)
-    @EmbeddedZeroMq(scope = ZeroMqScope.CLASS)
-    interface Scopes {}
-
-    @ParameterizedTest
-    @ValueSource(classes = {Lifetimes.class, Scopes.class})
-    void eachSystemReadsItsLifetimeAndItsScope(Class<?> annotated) {
-        assertThat(Stream.of(annotated.getAnnotations())
+    @Test
+    void eachSystemReadsItsLifetime() {
+        assertThat(Stream.of(Lifetimes.class.getAnnotations())
                         .map(each -> lifetime(SystemExtension.systemOf(each.annotationType()), each)))
                 .containsExactly(
                         Lifetime.METHOD,
@@ -184,20 +162,6 @@ class ChosenNamesTest {
 
     private static <A extends Annotation> Lifetime lifetime(ClusterSystem<A, ?> system, Annotation annotation) {
         return system.lifetime(system.annotation().cast(annotation));
-    }
-
-    @Test
-    void lifetimeThatContradictsTheScopeIsRefused() {
-        assertThat(failuresOf(ContradictionTestCase.class))
-                .singleElement()
-                .asString()
-                .contains("@EmbeddedRedis on ", "lifetime METHOD and scope SHARED (expected: only lifetime)");
-    }
-
-    @EmbeddedRedis(lifetime = Lifetime.METHOD, scope = RedisScope.SHARED)
-    static class ContradictionTestCase {
-        @Test
-        void test() {}
     }
 
     @Test

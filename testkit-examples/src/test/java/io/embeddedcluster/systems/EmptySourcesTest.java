@@ -1,4 +1,4 @@
-package io.embeddedcluster.published;
+package io.embeddedcluster.systems;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
