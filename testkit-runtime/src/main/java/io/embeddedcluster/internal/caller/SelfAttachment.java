@@ -51,6 +51,16 @@ public final class SelfAttachment {
         return agent;
     }
 
+    /** {@return whether {@link #agent} succeeds} */
+    public boolean isPossible() {
+        try {
+            LoadedAgent unusedAgent = agent();
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
     private static void load() throws IOException {
         // Such a JVM would take the signal of the child for the order to print its threads, or to end.
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(WITHOUT_ATTACH)) {

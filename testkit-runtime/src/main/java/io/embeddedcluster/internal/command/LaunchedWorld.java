@@ -131,11 +131,10 @@ public final class LaunchedWorld implements AutoCloseable {
 
     /** Names each fault that has never fired, and returns whether there was one. Scripts read the standard output. */
     synchronized boolean reportUnfiredFaults() {
-        List<String> unfired = Stream.concat(
+        List<String> unfired = ClusterParts.takeUnfired(Stream.concat(
                         systems.stream().map(Launched::cluster),
                         world == null ? Stream.empty() : world.links().stream())
-                .flatMap(member -> ClusterParts.of(member).active().unfired().takeUnlessTestRuns().stream())
-                .toList();
+                .toList());
         unfired.forEach(System.err::println);
         return !unfired.isEmpty();
     }

@@ -52,6 +52,13 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
         return new ClusterParts(cluster, faults);
     }
 
+    /** As {@link UnfiredFaults#takeUnlessTestRuns}, for each of these clusters or links. */
+    public static List<String> takeUnfired(List<? extends RunningCluster> members) {
+        return members.stream()
+                .flatMap(member -> of(member).active().unfired().takeUnlessTestRuns().stream())
+                .toList();
+    }
+
     /** {@return all nodes, also a node that the published list of the cluster cannot hold} */
     public List<ClusterNode> nodes() {
         return List.copyOf(faults.nodes.get());

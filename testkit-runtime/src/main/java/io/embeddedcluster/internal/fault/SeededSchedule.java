@@ -27,10 +27,9 @@ import java.util.stream.IntStream;
  * @param isInOrder whether the schedule follows the order of the list, and ends with it
  * @param kept the numbers of the faults that are not left out; empty if the schedule leaves out no fault
  * @param patience how long a fault for the application waits for its subject
- * @param whenKindsAreChosen notes that the test must start this schedule
  */
 public record SeededSchedule(
-        Supplier<List<ChaosTarget>> targets,
+        Targets targets,
         long seed,
         List<FaultKind> kinds,
         List<ApplicationFault> applicationFaults,
@@ -38,8 +37,7 @@ public record SeededSchedule(
         Optional<List<Integer>> kept,
         Duration every,
         Duration during,
-        Duration patience,
-        Runnable whenKindsAreChosen)
+        Duration patience)
         implements FaultSchedule {
 
     private static final String SCHEDULE = "a schedule of faults";
@@ -58,33 +56,18 @@ public record SeededSchedule(
      * @param targets not empty
      */
     public static SeededSchedule of(Supplier<List<ChaosTarget>> targets, long seed) {
-        return of(targets, seed, () -> {});
+        return withDefaults(targets::get, seed);
     }
 
-    private static SeededSchedule of(Supplier<List<ChaosTarget>> targets, long seed, Runnable whenKindsAreChosen) {
+    private static SeededSchedule withDefaults(Targets targets, long seed) {
         return new SeededSchedule(
-                targets,
-                seed,
-                List.of(),
-                List.of(),
-                false,
-                Optional.empty(),
-                EVERY,
-                DURING,
-                Engine.WAIT_LIMIT,
-                whenKindsAreChosen);
+                targets, seed, List.of(), List.of(), false, Optional.empty(), EVERY, DURING, Engine.WAIT_LIMIT);
     }
 
-    /** As {@link #of}, for a test that must start the schedule. Only the start of a schedule asks for its targets. */
+    /** As {@link #of}, for a test that must start the schedule. */
     public static SeededSchedule ofTest(Supplier<List<ChaosTarget>> targets, long seed) {
         ActiveFaults chain = targets.get().get(0).active.beginChain("the schedule with the seed " + seed, "start()");
-        return of(
-                () -> {
-                    chain.endChain();
-                    return targets.get();
-                },
-                seed,
-                chain::demandLastCall);
+        return withDefaults(new TargetsOfChain(targets, chain), seed);
     }
 
     /** {@return a schedule with the default times for the members of a world} */
@@ -94,33 +77,29 @@ public record SeededSchedule(
 
     @Override
     public SeededSchedule with(FaultKind... more) {
-        whenKindsAreChosen.run();
+        targets.demandStart();
         List<FaultKind> all = new ArrayList<>(kinds);
         all.addAll(List.of(more));
-        return new SeededSchedule(
-                targets, seed, all, applicationFaults, isInOrder, kept, every, during, patience, whenKindsAreChosen);
+        return new SeededSchedule(targets, seed, all, applicationFaults, isInOrder, kept, every, during, patience);
     }
 
     @Override
     public SeededSchedule withApplicationFaults(ApplicationFault... more) {
-        whenKindsAreChosen.run();
+        targets.demandStart();
         List<ApplicationFault> all = new ArrayList<>(applicationFaults);
         all.addAll(List.of(more));
-        return new SeededSchedule(
-                targets, seed, kinds, all, isInOrder, kept, every, during, patience, whenKindsAreChosen);
+        return new SeededSchedule(targets, seed, kinds, all, isInOrder, kept, every, during, patience);
     }
 
     /** {@return this schedule with another limit for the wait for a subject} */
     public SeededSchedule withPatience(Duration time) {
-        return new SeededSchedule(
-                targets, seed, kinds, applicationFaults, isInOrder, kept, every, during, time, whenKindsAreChosen);
+        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, every, during, time);
     }
 
     @Override
     public SeededSchedule inOrder(FaultKind... those) {
-        whenKindsAreChosen.run();
-        return new SeededSchedule(
-                targets, seed, List.of(those), List.of(), true, kept, every, during, patience, whenKindsAreChosen);
+        targets.demandStart();
+        return new SeededSchedule(targets, seed, List.of(those), List.of(), true, kept, every, during, patience);
     }
 
     @Override
@@ -130,30 +109,19 @@ public record SeededSchedule(
             throw new IllegalArgumentException("only: " + sorted.get(0) + " (expected: numbers from 1)");
         }
         return new SeededSchedule(
-                targets,
-                seed,
-                kinds,
-                applicationFaults,
-                isInOrder,
-                Optional.of(sorted),
-                every,
-                during,
-                patience,
-                whenKindsAreChosen);
+                targets, seed, kinds, applicationFaults, isInOrder, Optional.of(sorted), every, during, patience);
     }
 
     @Override
     public SeededSchedule every(Duration time) {
         Durations.requirePositive("every", time);
-        return new SeededSchedule(
-                targets, seed, kinds, applicationFaults, isInOrder, kept, time, during, patience, whenKindsAreChosen);
+        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, time, during, patience);
     }
 
     @Override
     public SeededSchedule during(Duration time) {
         Durations.requirePositive("during", time);
-        return new SeededSchedule(
-                targets, seed, kinds, applicationFaults, isInOrder, kept, every, time, patience, whenKindsAreChosen);
+        return new SeededSchedule(targets, seed, kinds, applicationFaults, isInOrder, kept, every, time, patience);
     }
 
     @Override
@@ -248,6 +216,27 @@ public record SeededSchedule(
      * @param mustLast whether the present fault must go on, so that the application notices it
      */
     public record Running(Fault fault, BooleanSupplier mustLast) {}
+
+    /** The clusters that get the faults. Only the start of a schedule asks for them. */
+    public interface Targets extends Supplier<List<ChaosTarget>> {
+
+        /** Notes that the caller has chosen kinds of faults, and so must start the schedule. */
+        default void demandStart() {}
+    }
+
+    private record TargetsOfChain(Supplier<List<ChaosTarget>> targets, ActiveFaults chain) implements Targets {
+
+        @Override
+        public List<ChaosTarget> get() {
+            chain.endChain();
+            return targets.get();
+        }
+
+        @Override
+        public void demandStart() {
+            chain.demandLastCall();
+        }
+    }
 
     /** The repeated turns of a nemesis. */
     private record Turns(Nemesis nemesis, Runnable stop) implements InjectedFault {

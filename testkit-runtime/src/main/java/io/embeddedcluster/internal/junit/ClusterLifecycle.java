@@ -139,8 +139,7 @@ abstract class ClusterLifecycle extends FailureReports
         if (faults != null) {
             List<String> unfired = new ArrayList<>(faults.takeUnfired());
             List<RunningCluster> links = TestWorlds.links(context);
-            links.forEach(link ->
-                    unfired.addAll(ClusterParts.of(link).active().unfired().takeUnlessTestRuns()));
+            unfired.addAll(ClusterParts.takeUnfired(links));
             faults.testEnds(ordersItsMethods(context));
             links.forEach(link -> link.faults().heal());
             failFor(unfired, context);

@@ -37,8 +37,7 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
             "The Redis of the container has no append-only file. The testkit has added one, so that a restart keeps the input of the test."
                     + " The fault lose-data restarts a single server without its data instead.",
             Set.of("lose-data"));
-    private static final List<String> ALL_SLOTS =
-            IntStream.range(0, 16_384).mapToObj(Integer::toString).toList();
+    private static final int SLOT_COUNT = 16_384;
 
     static Servers start(Recipe recipe) {
         String release = release(recipe.image());
@@ -72,7 +71,7 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
             builder.config("appendfsync", "always");
         }
         configs.forEach((name, value) -> RefusedPartException.attempt(name, () -> builder.config(name, value)));
-        RedisServers servers = new RedisServers(builder.start(), port, release, slots.equals(ALL_SLOTS));
+        RedisServers servers = new RedisServers(builder.start(), port, release, areAll(slots));
         if (lacksFile && isExplored) {
             Served.needSetting(servers.redis, Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY)));
             Bridge.lasting().noteDurability(servers.redis, FILE);
@@ -94,6 +93,12 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
             throw new WrongInputException("cluster-enabled " + value + ": argument must be 'yes' or 'no'");
         }
         return value.equalsIgnoreCase("yes");
+    }
+
+    private static boolean areAll(List<String> slots) {
+        return slots.size() == SLOT_COUNT
+                && IntStream.range(0, SLOT_COUNT)
+                        .allMatch(slot -> slots.get(slot).equals(Integer.toString(slot)));
     }
 
     /** A new node of a cluster has only the slots of its file, until the test adds further slots. */

@@ -203,10 +203,7 @@ public final class Served {
                 .toList();
         List<String> unfired = Stream.concat(
                         loans.clusters.values().stream().flatMap(stored -> stored.faults().takeUnfired().stream()),
-                        loans.worlds.stream()
-                                .flatMap(world -> world.links().stream())
-                                .flatMap(
-                                        link -> ClusterParts.of(link).active().unfired().takeUnlessTestRuns().stream()))
+                        loans.worlds.stream().flatMap(world -> ClusterParts.takeUnfired(world.links()).stream()))
                 .toList();
         for (StoredCluster<?> stored : open) {
             stored.faults().testEnds(false);

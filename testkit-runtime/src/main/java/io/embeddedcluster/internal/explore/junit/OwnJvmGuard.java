@@ -35,12 +35,7 @@ final class OwnJvmGuard {
 
     /** {@return whether a guard can begin} */
     static boolean isPossible(NamedServers named) {
-        try {
-            SeenStores unusedAreNone = new OwnJvmGuard(named, false).end();
-            return true;
-        } catch (PlanException lacksAgent) {
-            return false;
-        }
+        return named.haveAll() || ExploringJvm.get().attachment.isPossible();
     }
 
     /** Applies the guard to this thread, and to each thread that this thread starts. */

@@ -39,6 +39,6 @@ public record SeenStores(Set<ForeignStore> all, boolean isWatched) implements Se
 
     /** {@return whether one of the stores has this kind} */
     public boolean have(ForeignStore.Kind kind) {
-        return !places(kind).isEmpty();
+        return all.stream().anyMatch(store -> store.kind() == kind);
     }
 }
