@@ -2,8 +2,10 @@ package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;
+import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
@@ -12,20 +14,36 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Injects faults into the requests of one command. Immutable. Threading: any thread but an event loop. */
-public final class RedisCommandFaults extends CommandFaults<RedisCommandFaults> {
+public final class RedisCommandFaults extends ForwardingRequestFaults<RedisCommandFaults> {
 
+    private final RequestInjector.Plain requests;
     private final String command;
     private final Optional<String> selectedKey;
 
     RedisCommandFaults(RequestChoice choice, String command, Optional<String> selectedKey) {
-        super(choice);
+        this(new RequestInjector.Plain(choice), command, selectedKey);
+    }
+
+    private RedisCommandFaults(RequestInjector.Plain requests, String command, Optional<String> selectedKey) {
+        super(requests);
+        this.requests = requests;
         this.command = command;
         this.selectedKey = selectedKey;
     }
 
     @Override
-    RedisCommandFaults with(RequestChoice other) {
-        return new RedisCommandFaults(other, command, selectedKey);
+    public RedisCommandFaults times(int count) {
+        return new RedisCommandFaults(requests.times(count), command, selectedKey);
+    }
+
+    @Override
+    public RedisCommandFaults onCall(int number) {
+        return new RedisCommandFaults(requests.onCall(number), command, selectedKey);
+    }
+
+    @Override
+    public RedisCommandFaults withProbability(double probability) {
+        return new RedisCommandFaults(requests.withProbability(probability), command, selectedKey);
     }
 
     /**
