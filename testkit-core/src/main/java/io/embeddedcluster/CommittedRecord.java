@@ -85,39 +85,6 @@ public final class CommittedRecord {
         this.texts = texts;
     }
 
-    /** Use {@link Cluster#records} to read records. */
-    public CommittedRecord(
-            String topic,
-            int partition,
-            long offset,
-            long timestampMillis,
-            long producerId,
-            byte @Nullable [] key,
-            byte @Nullable [] value) {
-        this.topic = topic;
-        this.partition = partition;
-        this.offset = offset;
-        this.timestampMillis = timestampMillis;
-        this.producerId = producerId;
-        this.key = key;
-        this.value = value;
-        timestampType = TimestampType.CREATE_TIME;
-        leaderEpoch = -1;
-        headers = List.of();
-        this.texts = RecordTexts.PLAIN;
-    }
-
-    /** Creates a record from a producer that is not idempotent. */
-    public CommittedRecord(
-            String topic,
-            int partition,
-            long offset,
-            long timestampMillis,
-            byte @Nullable [] key,
-            byte @Nullable [] value) {
-        this(topic, partition, offset, timestampMillis, -1, key, value);
-    }
-
     /** {@return the topic} */
     public String topic() {
         return topic;

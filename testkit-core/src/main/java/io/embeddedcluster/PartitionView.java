@@ -34,12 +34,6 @@ public record PartitionView(
         replicas = List.copyOf(replicas);
     }
 
-    /** Creates a partition without eligible leader replicas. */
-    public PartitionView(
-            int partition, OptionalInt leader, int leaderEpoch, List<Integer> isr, List<ReplicaView> replicas) {
-        this(partition, leader, leaderEpoch, isr, List.of(), List.of(), replicas);
-    }
-
     /** {@return whether every replica runs, is in the ISR, and has all records of the leader} */
     public boolean isFullyInSync() {
         return isInSyncUpTo(leaderEndOffset());

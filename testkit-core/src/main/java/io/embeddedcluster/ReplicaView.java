@@ -12,10 +12,4 @@ import java.util.OptionalInt;
  * @param leads the leader epoch in which this replica leads, in the opinion of its broker; empty if it follows. A broker that is cut off
  *     may still think that it leads after another broker has taken over
  */
-public record ReplicaView(int broker, boolean isRunning, long logEndOffset, long highWatermark, OptionalInt leads) {
-
-    /** Creates a replica that does not lead. */
-    public ReplicaView(int broker, boolean isRunning, long logEndOffset, long highWatermark) {
-        this(broker, isRunning, logEndOffset, highWatermark, OptionalInt.empty());
-    }
-}
+public record ReplicaView(int broker, boolean isRunning, long logEndOffset, long highWatermark, OptionalInt leads) {}

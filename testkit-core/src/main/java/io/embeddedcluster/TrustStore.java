@@ -11,14 +11,9 @@ import java.util.Map;
  * @param path the path of the file
  * @param password the password of the file
  * @param type the type of the file, {@code PKCS12}
- * @param pemPath the path of a PEM file with the same certificate, for clients that are not written in Java; may be empty
+ * @param pemPath the path of a PEM file with the same certificate, for clients that are not written in Java
  */
 public record TrustStore(String path, String password, String type, String pemPath) {
-
-    /** Creates a trust store without a PEM file. */
-    public TrustStore(String path, String password, String type) {
-        this(path, password, type, "");
-    }
 
     static TrustStore of(KafkaEngine engine) {
         return engine.trustStore()

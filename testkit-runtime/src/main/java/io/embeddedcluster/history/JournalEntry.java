@@ -16,11 +16,6 @@ import java.util.Locale;
 public record JournalEntry(
         long sequence, long clusterMillis, String node, String kind, String detail, boolean isByTest) {
 
-    /** Creates an entry for an event that the cluster caused, not the test. */
-    public JournalEntry(long sequence, long clusterMillis, String node, String kind, String detail) {
-        this(sequence, clusterMillis, node, kind, detail, false);
-    }
-
     /** {@return the entry on one line, without secrets and control characters} */
     @Override
     public String toString() {

@@ -476,7 +476,8 @@ class DeliveryCheckTest {
                 millis,
                 "broker-2",
                 "leader-elected",
-                "topicPartition=" + partition + " leader=2 leaderEpoch=" + epoch + " isr=[2]");
+                "topicPartition=" + partition + " leader=2 leaderEpoch=" + epoch + " isr=[2]",
+                false);
     }
 
     @Test
@@ -507,10 +508,10 @@ class DeliveryCheckTest {
 
     @Test
     void anAbortedReadComesWithItsAbort() {
-        JournalEntry abort =
-                new JournalEntry(2, 20, "broker-2", "transaction-aborted", "producerId=7 transactionalId=billing");
+        JournalEntry abort = new JournalEntry(
+                2, 20, "broker-2", "transaction-aborted", "producerId=7 transactionalId=billing", false);
         JournalEntry ofAnother =
-                new JournalEntry(1, 4, "broker-2", "transaction-aborted", "producerId=70 transactionalId=other");
+                new JournalEntry(1, 4, "broker-2", "transaction-aborted", "producerId=70 transactionalId=other", false);
 
         assertThat(inTransaction()
                         .marker(false)
