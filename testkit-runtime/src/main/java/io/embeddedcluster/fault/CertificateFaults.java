@@ -20,7 +20,5 @@ public interface CertificateFaults {
     Fault ofUnknownIssuer();
 
     /** Shows another valid certificate, with a new key and a new serial number. It also replaces a wrong certificate. */
-    default Fault renewed() {
-        throw LaterMethod.missingIn(this, "renewed");
-    }
+    Fault renewed();
 }

@@ -27,9 +27,7 @@ public interface ClusterFaults {
      * @throws IllegalArgumentException if the node does not belong to this cluster
      * @throws UnsupportedOperationException if the cluster's engine cannot cut links
      */
-    default Fault isolate(FaultTarget node) {
-        throw LaterMethod.missingIn(this, "isolate");
-    }
+    Fault isolate(FaultTarget node);
 
     /**
      * Delays everything that other nodes and clients send to a node. If messages to a quorum node take longer than a quarter of {@code
@@ -40,9 +38,7 @@ public interface ClusterFaults {
      * @throws IllegalArgumentException if the node does not belong to this cluster
      * @throws UnsupportedOperationException if the cluster's engine cannot slow down links
      */
-    default Fault lag(FaultTarget node, Duration latency) {
-        throw LaterMethod.missingIn(this, "lag");
-    }
+    Fault lag(FaultTarget node, Duration latency);
 
     /**
      * Resets the connections of all clients, and refuses new connections at all nodes until the fault is closed. So a test can keep the outage until
@@ -50,68 +46,52 @@ public interface ClusterFaults {
      *
      * @throws UnsupportedOperationException if the cluster's engine cannot disturb links
      */
-    default Fault outage() {
-        throw LaterMethod.missingIn(this, "outage");
-    }
+    Fault outage();
 
     /**
      * Selects the link from one end to the other, but not the link back.
      *
      * @throws IllegalArgumentException if both ends are the same, or one of them does not belong to this cluster
      */
-    default LinkFaults link(FaultTarget from, FaultTarget to) {
-        throw LaterMethod.missingIn(this, "link");
-    }
+    LinkFaults link(FaultTarget from, FaultTarget to);
 
     /**
      * Selects the links between two ends, in both directions.
      *
      * @throws IllegalArgumentException if both ends are the same, or one of them does not belong to this cluster
      */
-    default LinkFaults between(FaultTarget one, FaultTarget other) {
-        throw LaterMethod.missingIn(this, "between");
-    }
+    LinkFaults between(FaultTarget one, FaultTarget other);
 
     /** {@return all clients of this cluster, as one end of a link} */
-    default Clients clients() {
-        throw LaterMethod.missingIn(this, "clients");
-    }
+    Clients clients();
 
     /**
      * Selects the disk of a node.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
-    default DiskFaults disk(FaultTarget node) {
-        throw LaterMethod.missingIn(this, "disk");
-    }
+    DiskFaults disk(FaultTarget node);
 
     /**
      * Selects the wall clock of a node.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
-    default ClockFaults clock(FaultTarget node) {
-        throw LaterMethod.missingIn(this, "clock");
-    }
+    ClockFaults clock(FaultTarget node);
 
     /**
      * Selects the TLS certificate of a node.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
-    default CertificateFaults certificate(FaultTarget node) {
-        throw LaterMethod.missingIn(this, "certificate");
-    }
+    CertificateFaults certificate(FaultTarget node);
 
     /**
      * Returns a schedule of random faults for this cluster, which has not started yet.
      *
      * @param seed selects the faults and their nodes
      */
-    default FaultSchedule schedule(long seed) {
-        throw LaterMethod.missingIn(this, "schedule");
-    }
+    FaultSchedule schedule(long seed);
 
     /** Closes all faults that are in force. */
     void heal();

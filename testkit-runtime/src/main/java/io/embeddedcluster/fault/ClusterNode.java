@@ -45,9 +45,7 @@ public interface ClusterNode extends FaultTarget {
      *
      * @throws IllegalStateException if the node is down
      */
-    default void vanish() {
-        throw LaterMethod.missingIn(this, "vanish");
-    }
+    void vanish();
 
     /**
      * Stops the node in order: it hands over its leaderships and syncs its disk. If no other node can take over within 10 seconds, the

@@ -23,9 +23,7 @@ public interface Fault extends AutoCloseable {
      *
      * @return this
      */
-    default Fault mayNotFire() {
-        throw LaterMethod.missingIn(this, "mayNotFire");
-    }
+    Fault mayNotFire();
 
     /** {@return whether the fault is still in force} */
     boolean isActive();
@@ -35,9 +33,7 @@ public interface Fault extends AutoCloseable {
      *
      * @return this
      */
-    default Fault until(Event event) {
-        throw LaterMethod.missingIn(this, "until");
-    }
+    Fault until(Event event);
 
     /**
      * Closes the fault after some time, unless the test closes it earlier.
@@ -45,9 +41,7 @@ public interface Fault extends AutoCloseable {
      * @param time more than zero
      * @return this
      */
-    default Fault closeAfter(Duration time) {
-        throw LaterMethod.missingIn(this, "closeAfter");
-    }
+    Fault closeAfter(Duration time);
 
     /** Ends the fault. A second call does nothing. */
     @Override

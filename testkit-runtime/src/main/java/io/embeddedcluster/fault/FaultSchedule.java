@@ -21,9 +21,7 @@ public interface FaultSchedule {
      * Adds faults that reach the application. A schedule that has these faults uses only the kinds that were added. After {@link #inOrder}, each
      * of these faults comes once, after the other kinds.
      */
-    default FaultSchedule withApplicationFaults(ApplicationFault... faults) {
-        throw LaterMethod.missingIn(this, "withApplicationFaults");
-    }
+    FaultSchedule withApplicationFaults(ApplicationFault... faults);
 
     /** Adds faults that kill the leader of a partition. */
     default FaultSchedule killLeaders() {
@@ -49,9 +47,7 @@ public interface FaultSchedule {
      *
      * @param numbers the positions of the faults in the schedule, from 1; if there are none, the schedule leaves out all faults
      */
-    default FaultSchedule only(int... numbers) {
-        throw LaterMethod.missingIn(this, "only");
-    }
+    FaultSchedule only(int... numbers);
 
     /**
      * Sets how long each fault lasts, and the shortest pause after it; 500 ms by default.

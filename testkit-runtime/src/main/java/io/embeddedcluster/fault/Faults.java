@@ -12,24 +12,16 @@ public interface Faults extends ClusterFaults {
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
-    default NodeFaults on(FaultTarget node) {
-        throw LaterMethod.missingIn(this, "on");
-    }
+    NodeFaults on(FaultTarget node);
 
     /** Selects all brokers, as {@link #on} selects one node. */
-    default NodeFaults onEveryBroker() {
-        throw LaterMethod.missingIn(this, "onEveryBroker");
-    }
+    NodeFaults onEveryBroker();
 
     /** Selects all quorum nodes, as {@link #on} selects one node. */
-    default NodeFaults onEveryQuorumNode() {
-        throw LaterMethod.missingIn(this, "onEveryQuorumNode");
-    }
+    NodeFaults onEveryQuorumNode();
 
     /** Selects an event to which the test will react at once. {@link Reaction#then} says how. */
-    default Reaction when(Event event) {
-        throw LaterMethod.missingIn(this, "when");
-    }
+    Reaction when(Event event);
 
     /**
      * Returns a schedule of faults. It does nothing until it is started.
@@ -37,25 +29,17 @@ public interface Faults extends ClusterFaults {
      * @param seed selects the faults
      */
     @Override
-    default FaultSchedule schedule(long seed) {
-        throw LaterMethod.missingIn(this, "schedule");
-    }
+    FaultSchedule schedule(long seed);
 
     /**
      * Plants a bug in all brokers, until the test closes the returned fault. The fault fires each time a broker decides otherwise than Kafka.
      * A test should run as without the bug, so {@link #active} does not list this fault, and {@link #heal} does not close it.
      */
-    default Fault plant(BrokerBug bug) {
-        throw LaterMethod.missingIn(this, "plant");
-    }
+    Fault plant(BrokerBug bug);
 
     /** Selects a consumer group. */
-    default GroupFaults group(String groupId) {
-        throw LaterMethod.missingIn(this, "group");
-    }
+    GroupFaults group(String groupId);
 
     /** Selects the producer with this transactional id. */
-    default TransactionFaults transaction(String transactionalId) {
-        throw LaterMethod.missingIn(this, "transaction");
-    }
+    TransactionFaults transaction(String transactionalId);
 }

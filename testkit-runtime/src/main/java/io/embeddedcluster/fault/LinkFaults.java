@@ -88,9 +88,7 @@ public interface LinkFaults {
      * @throws UnsupportedOperationException if the links are between two nodes that have no open connection. The votes and heartbeats of
      *     the testkit's own nodes travel without a connection
      */
-    default Fault silence() {
-        throw LaterMethod.missingIn(this, "silence");
-    }
+    Fault silence();
 
     /**
      * Resets the open connections only at the end that sends over this link. For the other end, they are {@linkplain #silence silent}.
@@ -98,7 +96,5 @@ public interface LinkFaults {
      * @throws IllegalArgumentException if both directions are selected
      * @throws UnsupportedOperationException if the link is between two nodes that have no open connection
      */
-    default Fault resetSender() {
-        throw LaterMethod.missingIn(this, "resetSender");
-    }
+    Fault resetSender();
 }

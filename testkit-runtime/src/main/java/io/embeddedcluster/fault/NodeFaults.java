@@ -25,18 +25,14 @@ public interface NodeFaults {
      *
      * @throws IllegalArgumentException if the node is not a schema registry
      */
-    default SchemaRegistryRequestFaults request(SchemaRegistryRequest request) {
-        throw LaterMethod.missingIn(this, "request");
-    }
+    SchemaRegistryRequestFaults request(SchemaRegistryRequest request);
 
     /**
      * Selects the watch events that quorum nodes send to clients.
      *
      * @throws IllegalArgumentException if the node is not a quorum node
      */
-    default MessageFaults watchEvents() {
-        throw LaterMethod.missingIn(this, "watchEvents");
-    }
+    MessageFaults watchEvents();
 
     /**
      * Selects the moment at which these nodes write an event into the journal, such as {@code at(Event.ofKind("log-truncated"))}. The node

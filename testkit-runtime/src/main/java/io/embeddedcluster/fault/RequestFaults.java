@@ -78,7 +78,5 @@ public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> 
      *
      * @hidden
      */
-    default Fault serveAndClose() {
-        throw LaterMethod.missingIn(this, "serveAndClose");
-    }
+    Fault serveAndClose();
 }

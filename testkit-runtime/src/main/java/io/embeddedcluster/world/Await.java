@@ -27,9 +27,7 @@ public interface Await {
      * Work that still goes on 10 seconds after this call and after the last fault counts as a heartbeat.
      * The wait of a cluster sees only this cluster, and the wait of a world sees all clusters and links.
      */
-    default void isAtRest() {
-        throw new UnsupportedOperationException(getClass() + " (expected: waits that the testkit has made)");
-    }
+    void isAtRest();
 
     /**
      * Waits for any condition. The calling thread evaluates it every millisecond. In a worker of an exploration, it does so after each journal entry

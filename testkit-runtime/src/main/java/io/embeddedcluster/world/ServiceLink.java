@@ -35,7 +35,5 @@ public interface ServiceLink extends LinkFaults, FaultTarget {
      *
      * @throws UnsupportedOperationException on Windows and macOS, or if the service is on another machine or has a port below 1024
      */
-    default void refuseWhileServiceIsDown() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement refuseWhileServiceIsDown");
-    }
+    void refuseWhileServiceIsDown();
 }

@@ -59,9 +59,7 @@ public interface World extends AutoCloseable {
      *
      * @throws IllegalArgumentException as for {@link #link}
      */
-    default ServiceLink httpLink(String name, String address) {
-        return JoinedWorld.of(this).httpLink(name, address);
-    }
+    ServiceLink httpLink(String name, String address);
 
     /**
      * Starts instances of the application under test, one after another. Each instance is a node that a test, a schedule or an exploration can kill and
