@@ -20,8 +20,6 @@
     <lettuce.version>6.8.1.RELEASE</lettuce.version>
     <standalone.jar>testkit-redis-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.redis.internal.launcher.Main</standalone.main>
-    <!-- Simulated servers run scripts, with values in a thousand levels, on the thread of the test. -->
-    <test.argLine>-XX:TieredStopAtLevel=1 -Xss8m</test.argLine>
   </properties>
 
   <dependencies>

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.internal.command.Call;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 class RepeatedEffectsTest {
 
     private static final Path CASES = Path.of("src", "test", "resources", "cases");
+    private static final long STACK_BYTES = 8 << 20;
 
     @TestFactory
     Stream<DynamicTest> effectsGiveTheSameData() throws IOException {
@@ -30,10 +32,20 @@ class RepeatedEffectsTest {
         try (Stream<Path> files = Files.list(CASES)) {
             for (Path file : files.sorted().toList()) {
                 String text = Files.readString(file);
-                tests.add(DynamicTest.dynamicTest(file.getFileName().toString(), () -> repeat(text)));
+                tests.add(DynamicTest.dynamicTest(file.getFileName().toString(), () -> repeatWithStackOfNode(text)));
             }
         }
         return tests.stream();
+    }
+
+    /** Simulated servers use the caller's thread. Scripts with values in a thousand levels need about 1 MB of stack, depending on the JIT compiler. */
+    private static void repeatWithStackOfNode(String text) throws Exception {
+        FutureTask<Boolean> repeat = new FutureTask<>(() -> {
+            repeat(text);
+            return true;
+        });
+        new Thread(null, repeat, "simulated-servers", STACK_BYTES).start();
+        repeat.get();
     }
 
     private static void repeat(String text) throws Exception {

@@ -156,7 +156,7 @@ final class LuaState implements AutoCloseable {
         Throwable problem = defect;
         defect = null;
         if (problem != null) {
-            throw new IllegalStateException("a function for scripts has failed", problem);
+            throw new IllegalStateException("a function for scripts has failed: " + problem, problem);
         }
         return results;
     }
