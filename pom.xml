@@ -34,13 +34,32 @@
     </developer>
   </developers>
 
-  <!-- The profiles "checked" and "all" add the others. -->
+  <!-- The profile "all" adds the modules of the folder verification, which download real servers. -->
   <modules>
     <module>build-support/testkit-codegen</module>
     <module>testkit-agent</module>
     <module>testkit-libraries</module>
     <module>testkit-runtime</module>
     <module>testkit-core</module>
+    <module>testkit-junit5</module>
+    <module>testkit-schema-registry</module>
+    <module>testkit-spring</module>
+    <module>testkit-examples</module>
+    <module>testkit-redis</module>
+    <module>testkit-rabbitmq</module>
+    <module>testkit-jms-artemis</module>
+    <module>testkit-jms-classic</module>
+    <module>testkit-jms</module>
+    <module>testkit-rocketmq</module>
+    <module>testkit-zeromq</module>
+    <module>testkit-sql</module>
+    <module>testkit-drop-in</module>
+    <module>testkit-all</module>
+    <module>testkit-bom</module>
+    <module>build-support/testkit-bundle</module>
+    <module>build-support/testkit-system</module>
+    <module>build-support/testkit-test-support</module>
+    <module>build-support/testkit-toy</module>
   </modules>
 
   <properties>
@@ -742,7 +761,7 @@
 
   <profiles>
     <profile>
-      <!-- "mvn package -Ddemo" builds the stand-alone program and nothing else, to be quick. -->
+      <!-- The demo needs no tests, so its build does not even compile them. PowerShell would split the name maven.test.skip. -->
       <id>demo</id>
       <activation>
         <property>
@@ -754,38 +773,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Each other build also has the modules for users. -->
-      <id>checked</id>
-      <activation>
-        <property>
-          <name>!demo</name>
-        </property>
-      </activation>
-      <modules>
-        <module>build-support/testkit-test-support</module>
-        <module>build-support/testkit-system</module>
-        <module>build-support/testkit-bundle</module>
-        <module>build-support/testkit-toy</module>
-        <module>testkit-bom</module>
-        <module>testkit-junit5</module>
-        <module>testkit-schema-registry</module>
-        <module>testkit-spring</module>
-        <module>testkit-examples</module>
-        <module>testkit-redis</module>
-        <module>testkit-rabbitmq</module>
-        <module>testkit-jms-artemis</module>
-        <module>testkit-jms-classic</module>
-        <module>testkit-jms</module>
-        <module>testkit-rocketmq</module>
-        <module>testkit-zeromq</module>
-        <module>testkit-sql</module>
-        <module>testkit-drop-in</module>
-        <module>testkit-all</module>
-        <module>build-support/testkit-summary</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Without -Dtest, a test prints only its failure, and testkit-summary counts the tests. .mvn/jvm.config hides Maven's own banners. -->
+      <!-- Without -Dtest, the output of the tests goes into target/surefire-reports. -->
       <id>quiet</id>
       <activation>
         <property>
@@ -795,34 +783,6 @@
       <properties>
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>properties-maven-plugin</artifactId>
-            <version>1.2.1</version>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>set-system-properties</goal>
-                </goals>
-                <configuration>
-                  <properties>
-                    <org.slf4j.simpleLogger.log.com.diffplug>warn</org.slf4j.simpleLogger.log.com.diffplug>
-                    <org.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire>warn</org.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire>
-                    <org.slf4j.simpleLogger.log.org.apache.maven.plugins.antrun>warn</org.slf4j.simpleLogger.log.org.apache.maven.plugins.antrun>
-                    <org.slf4j.simpleLogger.log.org.apache.maven.plugins.dependency>warn</org.slf4j.simpleLogger.log.org.apache.maven.plugins.dependency>
-                    <org.slf4j.simpleLogger.log.org.apache.maven.plugins.resources>warn</org.slf4j.simpleLogger.log.org.apache.maven.plugins.resources>
-                    <org.slf4j.simpleLogger.log.org.apache.maven.shared>warn</org.slf4j.simpleLogger.log.org.apache.maven.shared>
-                    <org.slf4j.simpleLogger.log.org.codehaus.mojo>warn</org.slf4j.simpleLogger.log.org.codehaus.mojo>
-                  </properties>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- Format, warnings, Error Prone, NullAway and Javadoc: with -Plint, and in the build of the gate. -->

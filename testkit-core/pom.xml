@@ -63,6 +63,11 @@
     </dependency>
 
     <dependency>
+      <groupId>io.embeddedcluster</groupId>
+      <artifactId>testkit-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
       <scope>test</scope>
@@ -275,7 +280,7 @@
                     <exclude>org.apache.kafka:kafka_2.13</exclude>
                     <exclude>org.scala-lang</exclude>
                   </excludes>
-                  <message>The user's test has its own of these: core must not bring another (design.md, rule 7).</message>
+                  <message>The user's test has its own of these: core must not bring another.</message>
                 </bannedDependencies>
               </rules>
             </configuration>
@@ -284,23 +289,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The build of the demo has no tests, and lacks this module. -->
-      <id>checked</id>
-      <activation>
-        <property>
-          <name>!demo</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.embeddedcluster</groupId>
-          <artifactId>testkit-test-support</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>testkit-codegen</artifactId>
   <name>testkit-codegen</name>
-  <description>Build steps, not published: Kafka's message classes, linked lambdas, relocated libraries and their licenses, the jar that is a program, and the counts of tests.</description>
+  <description>Build steps, not published: Kafka's message classes, linked lambdas, relocated libraries and their licenses, and the jar that is a program.</description>
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

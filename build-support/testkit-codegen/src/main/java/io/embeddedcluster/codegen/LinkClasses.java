@@ -17,7 +17,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Copies the classes of a module, and links their lambdas and the {@code equals} and {@code hashCode} of their records. Otherwise each new
- * JVM generates this code at its first use, which takes a seventh of the time until a cluster serves its first request.
+ * JVM generates this code at its first use, which takes about an eighth of the time until a cluster has its first record.
  * The copies use the private libraries under the names of the {@link Relocation}.
  */
 public final class LinkClasses {

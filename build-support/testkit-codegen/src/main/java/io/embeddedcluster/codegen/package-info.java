@@ -7,7 +7,6 @@
  * {@link io.embeddedcluster.codegen.RelocateLibraries} makes the classes of testkit-libraries.
  * {@link io.embeddedcluster.codegen.ModuleLicenses} and {@link io.embeddedcluster.codegen.ProgramLicenses} give a jar the licenses of its libraries.
  * {@link io.embeddedcluster.codegen.ProgramJar} puts the start script in front of the stand-alone jar.
- * {@link io.embeddedcluster.codegen.TestCounts} prints the last lines of a build.
  * Nothing of this package is in a published jar.
  *
  * <p>Threading: one thread, from {@code main} to its end.
