@@ -41,10 +41,6 @@ public final class RequestFaultCommands {
         add(commands, "serve-and-crash", RequestFaults::serveAndCrash);
         add(commands, "delay-request", "<time>", (chosen, word) -> chosen.delayRequest(Quantities.time(word)));
         add(commands, "delay-response", "<time>", (chosen, word) -> chosen.delayResponse(Quantities.time(word)));
-        // The older names of lose-request, lose-answer and close-after.
-        add(commands, "reset-request", RequestFaults::reset);
-        add(commands, "serve-and-reset", RequestFaults::serveAndReset);
-        add(commands, "serve-and-close", RequestFaults::serveAndClose);
     }
 
     private void add(CommandTable commands, String verb, Function<RequestFaults<?>, Fault> fault) {

@@ -61,10 +61,9 @@ class FaultCommandsTest {
             lose-request broker-2 METADATA               => lose request of METADATA at [broker-2]
             lose-answer broker-2 METADATA                => lose answer of METADATA at [broker-2]
             close-after broker-2 METADATA                => close after of METADATA at [broker-2]
-            reset-request broker-2 METADATA              => reset of METADATA at [broker-2]
             deliver-twice broker-1 produce probability=0.5 => deliver twice of PRODUCE at [broker-1] probability=0.5
             drop-response broker-1 produce once          => drop response of PRODUCE at [broker-1] times=1
-            serve-and-reset broker-1 offset-commit group=billing times=2 => serve and reset of OFFSET_COMMIT at [broker-1] group=billing times=2
+            lose-answer broker-1 offset-commit group=billing times=2 => lose answer of OFFSET_COMMIT at [broker-1] group=billing times=2
             crash broker-1 end-txn transactional-id=t    => crash of END_TXN at [broker-1] transactional id=t
             serve-and-crash quorum-1 create path=/jobs   => serve and crash of CREATE at [quorum-1] znode=/jobs
             delay-request every-quorum-node create 1m session=0x17 => delay request by 60000 ms of CREATE at [quorum-1] session=23

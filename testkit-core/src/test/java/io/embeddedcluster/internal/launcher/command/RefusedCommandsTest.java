@@ -113,7 +113,6 @@ class RefusedCommandsTest {
             reset broker-1                      => link: broker-1 (expected: as in client->broker-1
             drop-request produce broker-1       => no node produce (expected: one of [
             hold-request broker-1               => hold-request broker-1 (expected: hold-request <node> <request> [<choice>...])
-            reset-request broker-1 create       => request: create (expected: one of produce, fetch
             deliver-twice quorum-1 produce      => request: produce (expected: one of connect, create
             drop-response broker-1 produce twice => choice: twice (expected: once, or one of client-id=, group=, probability=
             drop-response broker-1 produce topic= => choice: topic= (expected: once, or one of
@@ -121,8 +120,6 @@ class RefusedCommandsTest {
             lose-request broker-1 create        => request: create (expected: one of produce, fetch
             lose-answer broker-1 produce times=0 => times: 0 (expected: 1 to 2147483647)
             close-after broker-1 produce times=0 => times: 0 (expected: 1 to 2147483647)
-            serve-and-reset broker-1 produce times=0 => times: 0 (expected: 1 to 2147483647)
-            serve-and-close broker-1 produce times=0 => times: 0 (expected: 1 to 2147483647)
             crash broker-1 produce probability=2 => probability: 2.0 (expected: above 0, at most 1)
             serve-and-crash quorum-1 create session=1 => session: 1 (expected: its id
             serve-and-crash quorum-1 create path=orders => path: orders (expected: as in /orders)

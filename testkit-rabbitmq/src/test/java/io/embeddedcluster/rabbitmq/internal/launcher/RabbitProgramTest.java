@@ -87,8 +87,8 @@ class RabbitProgramTest {
         assertThat(ask("await empty mails")).isEqualTo("ok");
         assertThat(ask("http rabbit-3")).startsWith("ok http://127.0.0.1:");
         assertThat(ask("memory-alarm rabbit-2")).isEqualTo("ok memory alarm of rabbit-2");
-        assertThat(ask("reset-request rabbit-2 queue-declare once")).startsWith("ok ");
-        assertThat(ask("reset-request rabbit-2 fetch"))
+        assertThat(ask("lose-request rabbit-2 queue-declare once")).startsWith("ok ");
+        assertThat(ask("lose-request rabbit-2 fetch"))
                 .startsWith("error request: fetch (expected: one of [publish, ack, ");
         assertThat(ask("leader nothing")).startsWith("error queue: nothing (expected: ");
         assertThat(ask("check")).startsWith("ok ");
