@@ -57,7 +57,7 @@ final class BugScenarios {
             case ELECTS_OUTSIDE_ISR -> this::replicaOutOfSyncReturnsFirst;
             case ELECTS_AFTER_POWER_LOSS -> this::replicaReturnsFirstAfterPowerLoss;
             case KEEPS_DIVERGED_RECORDS -> this::leaderReturnsWithOtherRecords;
-            case APPENDS_DUPLICATES -> () -> loseAnswer(RequestFaults::serveAndReset);
+            case APPENDS_DUPLICATES -> () -> loseAnswer(RequestFaults::loseAnswer);
             case FORGETS_PRODUCERS_AT_FAILOVER -> () -> loseAnswer(RequestFaults::serveAndCrash);
             case APPENDS_OUT_OF_ORDER -> this::firstOfTwoBatchesIsRefused;
             case SHOWS_UNREPLICATED_RECORDS -> this::consumerReadsBeforeLeaderDies;

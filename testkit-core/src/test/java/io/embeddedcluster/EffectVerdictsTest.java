@@ -246,7 +246,7 @@ class EffectVerdictsTest {
                 .onEveryBroker()
                 .request(PRODUCE)
                 .once()
-                .serveAndReset()
+                .loseAnswer()
                 .mayNotFire()
                 .close());
 
@@ -450,7 +450,7 @@ class EffectVerdictsTest {
         assertThat(commands.obey("check-strictly").line()).startsWith("error the check has compared nothing");
 
         try (Fault lost =
-                        cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset();
+                        cluster.faults().onEveryBroker().request(PRODUCE).once().loseAnswer();
                 KafkaProducer<byte[], byte[]> shop = producer(Map.of("enable.idempotence", "false"))) {
             shop.send(new ProducerRecord<>("orders", bytes("a coat")));
             shop.flush();

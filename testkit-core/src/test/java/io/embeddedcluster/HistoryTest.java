@@ -128,7 +128,7 @@ class HistoryTest {
                     .onEveryBroker()
                     .request(OFFSET_COMMIT)
                     .once()
-                    .serveAndReset();
+                    .loseAnswer();
             consumer.commitSync();
 
             assertThat(lostAnswer.timesFired()).isOne();
@@ -272,7 +272,7 @@ class HistoryTest {
         try (Cluster cluster = recorded().start();
                 KafkaProducer<String, String> shop = producer(cluster, "client.id=shop", "enable.idempotence=false")) {
             Fault lostAnswer =
-                    cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset();
+                    cluster.faults().onEveryBroker().request(PRODUCE).once().loseAnswer();
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
 
             assertThat(lostAnswer.timesFired()).isOne();

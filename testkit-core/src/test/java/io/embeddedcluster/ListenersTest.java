@@ -315,7 +315,7 @@ class ListenersTest {
                         .on(leader)
                         .request(KafkaRequest.PRODUCE)
                         .once()
-                        .reset()) {
+                        .loseRequest()) {
             send(properties, "orders");
             assertThat(late.timesFired()).isPositive();
             assertThat(reset.timesFired()).isOne();

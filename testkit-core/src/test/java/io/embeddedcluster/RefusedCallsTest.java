@@ -110,7 +110,7 @@ class RefusedCallsTest {
                 row("the cluster is closed", () -> closed.faults().isolate(stranger)),
                 row(
                         "the cluster is closed",
-                        () -> closed.faults().on(stranger).request(PRODUCE).reset()),
+                        () -> closed.faults().on(stranger).request(PRODUCE).loseRequest()),
                 row(
                         "the cluster is closed",
                         () -> closed.faults().when(Event.controllerElected()).then(at -> {})),

@@ -133,7 +133,7 @@ class RequestFaultTest {
     @Test
     void aConnectionThatIsResetAfterTheRequestIsServedLeavesItsRecord(TestInfo test) throws Exception {
         String topic = topic(test);
-        try (Fault reset = produceTo(topic).once().serveAndReset();
+        try (Fault reset = produceTo(topic).once().loseAnswer();
                 KafkaProducer<String, String> producer =
                         producer(Map.of("retries", "0", "enable.idempotence", "false"))) {
             assertThatThrownBy(() -> send(producer, topic, "a")).hasMessageContaining("Disconnected");
@@ -146,7 +146,7 @@ class RequestFaultTest {
     @Test
     void aConnectionThatIsResetBeforeLeavesNone(TestInfo test) {
         String topic = topic(test);
-        produceTo(topic).once().reset();
+        produceTo(topic).once().loseRequest();
         try (KafkaProducer<String, String> producer = producer(Map.of("retries", "0", "enable.idempotence", "false"))) {
             assertThatThrownBy(() -> send(producer, topic, "a")).hasMessageContaining("Disconnected");
 

@@ -94,7 +94,7 @@ class ZooKeeperHistoryTest {
             ZooKeeper client = session.client();
             Fault timeout = next(cluster, ZooKeeperRequest.DELETE).answer(ZooKeeperError.OPERATION_TIMEOUT);
             assertThatThrownBy(() -> client.delete("/a", -1)).isInstanceOf(KeeperException.class);
-            Fault lost = next(cluster, ZooKeeperRequest.CREATE).serveAndReset();
+            Fault lost = next(cluster, ZooKeeperRequest.CREATE).loseAnswer();
             assertThatThrownBy(() -> client.create("/a", null, OPEN_ACL_UNSAFE, PERSISTENT))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
 

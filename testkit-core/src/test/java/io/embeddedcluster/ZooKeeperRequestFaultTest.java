@@ -80,7 +80,7 @@ class ZooKeeperRequestFaultTest {
                 .request(ZooKeeperRequest.CREATE)
                 .path("/after")
                 .once()
-                .serveAndReset();
+                .loseAnswer();
 
         create("/other");
         assertThatThrownBy(() -> create("/after")).isInstanceOf(KeeperException.ConnectionLossException.class);
@@ -96,7 +96,7 @@ class ZooKeeperRequestFaultTest {
                 .request(ZooKeeperRequest.CREATE)
                 .session(client.getSessionId())
                 .once()
-                .reset();
+                .loseRequest();
 
         assertThatThrownBy(() -> create("/before")).isInstanceOf(KeeperException.ConnectionLossException.class);
         assertThat(isThere("/before")).isFalse();
@@ -164,7 +164,7 @@ class ZooKeeperRequestFaultTest {
                 .request(ZooKeeperRequest.EXISTS)
                 .path("/lost")
                 .once()
-                .reset();
+                .loseRequest();
         try (RequestLog log =
                 faults.onEveryQuorumNode().request(ZooKeeperRequest.EXISTS).record()) {
             client.exists("/seen", false);

@@ -116,7 +116,7 @@ class CorrectApplicationsTest {
     private static List<Fault> disturb(Cluster cluster, Random random) {
         NodeFaults brokers = cluster.faults().onEveryBroker();
         List<Function<KafkaRequestFaults, Fault>> actions = List.of(
-                KafkaRequestFaults::serveAndClose, KafkaRequestFaults::serveAndReset, KafkaRequestFaults::reset);
+                KafkaRequestFaults::closeAfter, KafkaRequestFaults::loseAnswer, KafkaRequestFaults::loseRequest);
         Function<KafkaRequestFaults, Fault> any =
                 requests -> actions.get(random.nextInt(actions.size())).apply(requests);
         return Stream.of(

@@ -200,7 +200,7 @@ class CheckTest extends CheckTestBase {
         start(setup);
         Session shop = session("shop");
         Fault fault =
-                jms.faults().on(jms.active()).request(JmsRequest.SEND).once().serveAndReset();
+                jms.faults().on(jms.active()).request(JmsRequest.SEND).once().loseAnswer();
         try {
             send(shop, "a coat");
         } catch (JMSException unknown) {

@@ -33,7 +33,7 @@ class HistoryFailureTest {
         try (KafkaProducer<String, String> shop =
                         new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
                 Fault lostAnswer =
-                        cluster.faults().onEveryBroker().request(PRODUCE).once().serveAndReset()) {
+                        cluster.faults().onEveryBroker().request(PRODUCE).once().loseAnswer()) {
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
             assertThat(lostAnswer.timesFired()).isOne();
         }

@@ -152,7 +152,7 @@ class WaitingPageTest {
                 .onEveryBroker()
                 .request(heartbeat)
                 .clientId("gone")
-                .reset()) {
+                .loseRequest()) {
             other.subscribe(List.of("orders"));
             while (other.assignment().isEmpty()) {
                 other.poll(POLL);
@@ -183,7 +183,7 @@ class WaitingPageTest {
                 .onEveryBroker()
                 .request(METADATA)
                 .clientId("unheard")
-                .reset()) {
+                .loseRequest()) {
             assertThatThrownBy(() -> producer.partitionsFor("orders"))
                     .isInstanceOf(TimeoutException.class)
                     .hasMessage("Topic orders not present in metadata after 300 ms.");

@@ -157,7 +157,7 @@ class RabbitFaultsTest {
                 .request(RabbitRequest.PUBLISH)
                 .queue("orders")
                 .once()
-                .serveAndReset();
+                .loseAnswer();
         assertThatThrownBy(() -> confirmed(at(rabbit.node(1)), "orders", "a coat"))
                 .isInstanceOf(ShutdownSignalException.class);
         assertThat(confirmed(at(rabbit.node(1)), "orders", "a coat")).isTrue();
@@ -194,7 +194,7 @@ class RabbitFaultsTest {
                 .request(RabbitRequest.ACK)
                 .queue("orders")
                 .once()
-                .reset();
+                .loseRequest();
         // The reset can overtake the answer to the consumer's own request.
         Throwable unusedReset = catchThrowable(() -> consume(at(rabbit.node(2)), "orders", false));
         Channel second = at(rabbit.node(3));

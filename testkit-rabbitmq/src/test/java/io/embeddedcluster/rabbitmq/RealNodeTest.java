@@ -125,7 +125,7 @@ class RealNodeTest {
     @Test
     void messageWhoseConfirmIsLostIsInTheQueue(RabbitCluster rabbit, ConnectionFactory factory) throws Exception {
         Channel channel = open(factory);
-        Fault lost = publishing(rabbit, declare(channel, "unconfirmed")).once().serveAndReset();
+        Fault lost = publishing(rabbit, declare(channel, "unconfirmed")).once().loseAnswer();
         assertThatThrownBy(() -> confirmed(channel, "unconfirmed", "a coat"))
                 .isInstanceOf(ShutdownSignalException.class);
         assertThat(lost.timesFired()).isOne();
@@ -151,12 +151,12 @@ class RealNodeTest {
         String queue = declare(sender, "repeated");
         assertThat(confirmed(sender, queue, "a coat")).isTrue();
         RabbitNodeFaults node = rabbit.faults().on(rabbit.node(1));
-        Fault ofDelivery = node.messages().once().reset();
+        Fault ofDelivery = node.messages().once().loseMessage();
         // The reset can overtake the answer to the consumer's own request.
         Throwable unusedReset = catchThrowable(() -> consume(open(factory), queue, false));
         rabbit.await().until("the delivery is lost", () -> ofDelivery.timesFired() == 1);
         RabbitRequestFaults acks = node.request(RabbitRequest.ACK).queue(queue).once();
-        for (Supplier<Fault> injection : List.<Supplier<Fault>>of(acks::reset, acks::serveAndReset)) {
+        for (Supplier<Fault> injection : List.<Supplier<Fault>>of(acks::loseRequest, acks::loseAnswer)) {
             Fault fault = injection.get();
             Channel consumer = open(factory);
             Delivery delivery = next(consume(consumer, queue, false));

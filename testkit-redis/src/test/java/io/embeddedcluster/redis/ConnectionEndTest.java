@@ -63,7 +63,7 @@ class ConnectionEndTest {
     void lettuceSilentlyRepeatsACommandAfterAClose() {
         try (RedisClient client = RedisClient.create("redis://" + master.address());
                 StatefulRedisConnection<String, String> connection = client.connect()) {
-            Fault closed = redis.faults().on(master).command("INCR").once().serveAndClose();
+            Fault closed = redis.faults().on(master).command("INCR").once().closeAfter();
 
             assertThat(connection.sync().incr("sold")).isEqualTo(2);
             assertThat(closed.timesFired()).isOne();

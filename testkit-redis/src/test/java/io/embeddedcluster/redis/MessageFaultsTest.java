@@ -66,7 +66,7 @@ class MessageFaultsTest {
     @Test
     void subscriberMissesTheMessageWithWhichItsConnectionIsReset(
             RedisCluster redis, StatefulRedisConnection<String, String> publisher) {
-        Fault reset = messages.once().reset();
+        Fault reset = messages.once().loseMessage();
 
         publisher.sync().publish("news", "lost");
 

@@ -185,7 +185,7 @@ class RedisHistoryTest {
     @Test
     void aLostReplyLeavesAWholeTransactionOpen() {
         redis.history().start();
-        Fault lost = redis.faults().on(server).command("EXEC").once().serveAndReset();
+        Fault lost = redis.faults().on(server).command("EXEC").once().loseAnswer();
         Transaction transaction = client.multi();
         transaction.incr("count");
         assertThatThrownBy(transaction::exec).isInstanceOf(JedisException.class);

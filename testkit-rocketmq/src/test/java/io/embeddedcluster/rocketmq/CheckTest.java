@@ -142,7 +142,7 @@ class CheckTest {
                     .topic("orders")
                     .group("shop")
                     .times(2)
-                    .serveAndReset();
+                    .loseAnswer();
             for (int round = 0; round < 2; round++) {
                 client(rocket).send("a coat");
                 client(rocket).send("a hat", 0, Map.of());

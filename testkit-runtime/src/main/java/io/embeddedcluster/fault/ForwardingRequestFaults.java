@@ -75,34 +75,4 @@ public abstract class ForwardingRequestFaults<S extends RequestFaults<S>> implem
     public Fault serveAndCrash() {
         return requests.serveAndCrash();
     }
-
-    /**
-     * The older name of {@link #loseRequest}.
-     *
-     * @hidden
-     */
-    @Override
-    public Fault reset() {
-        return requests.reset();
-    }
-
-    /**
-     * The older name of {@link #loseAnswer}.
-     *
-     * @hidden
-     */
-    @Override
-    public Fault serveAndReset() {
-        return requests.serveAndReset();
-    }
-
-    /**
-     * The older name of {@link #closeAfter}.
-     *
-     * @hidden
-     */
-    @Override
-    public Fault serveAndClose() {
-        return requests.serveAndClose();
-    }
 }

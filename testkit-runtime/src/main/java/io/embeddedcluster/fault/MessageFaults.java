@@ -26,14 +26,5 @@ public interface MessageFaults extends Triggered<MessageFaults> {
     Fault delay(Duration time);
 
     /** Resets the connection instead of sending the message. */
-    default Fault loseMessage() {
-        return reset();
-    }
-
-    /**
-     * The older name of {@link #loseMessage}.
-     *
-     * @hidden
-     */
-    Fault reset();
+    Fault loseMessage();
 }

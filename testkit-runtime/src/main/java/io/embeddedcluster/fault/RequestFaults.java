@@ -33,9 +33,7 @@ public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> 
     Fault deliverTwice();
 
     /** Resets the connection, and does not serve the request. */
-    default Fault loseRequest() {
-        return reset();
-    }
+    Fault loseRequest();
 
     /** Serves the request, but never answers it, so that the client does not know whether it was served. */
     Fault dropResponse();
@@ -44,39 +42,14 @@ public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> 
     Fault delayResponse(Duration time);
 
     /** Serves the request, and resets the connection instead of answering. */
-    default Fault loseAnswer() {
-        return serveAndReset();
-    }
+    Fault loseAnswer();
 
     /** Serves the request, and closes the connection instead of answering; some clients then send the request again without an error. */
-    default Fault closeAfter() {
-        return serveAndClose();
-    }
+    Fault closeAfter();
 
     /** Kills the node instead of serving the request. The node stays down until the test starts it. */
     Fault crash();
 
     /** Serves the request, and kills the node instead of answering. */
     Fault serveAndCrash();
-
-    /**
-     * The older name of {@link #loseRequest}.
-     *
-     * @hidden
-     */
-    Fault reset();
-
-    /**
-     * The older name of {@link #loseAnswer}.
-     *
-     * @hidden
-     */
-    Fault serveAndReset();
-
-    /**
-     * The older name of {@link #closeAfter}.
-     *
-     * @hidden
-     */
-    Fault serveAndClose();
 }

@@ -90,7 +90,7 @@ class DataSourcesTest {
     void answerIsLostBelowThePool(String bean, String link, World world, ApplicationContext context) {
         JdbcTemplate sql = new JdbcTemplate(context.getBean(bean, DataSource.class));
         sql.execute("create table orders (item varchar(9))");
-        Sql.linkOf(world, link).faults().commit().once().serveAndReset();
+        Sql.linkOf(world, link).faults().commit().once().loseAnswer();
 
         assertThatThrownBy(() -> sql.update("insert into orders values ('coat')"))
                 .isInstanceOf(DataAccessResourceFailureException.class);

@@ -100,10 +100,10 @@ abstract class LinkContract extends LinkTestBase {
 
     @Test
     void lostCommitAndLostAnswerGiveOneErrorAndDifferentRows() {
-        Fault lost = db.faults().commit().after("INSERT into orders").once().reset();
+        Fault lost = db.faults().commit().after("INSERT into orders").once().loseRequest();
         List<String> error = commitOrder(linked());
         assertThat(orders()).isEmpty();
-        Fault unanswered = db.faults().commit().once().serveAndReset();
+        Fault unanswered = db.faults().commit().once().loseAnswer();
 
         assertThat(commitOrder(linked())).isEqualTo(error).last().asString().contains(" 08");
         assertThat(orders()).containsExactly("coat");
@@ -118,7 +118,7 @@ abstract class LinkContract extends LinkTestBase {
 
     @Test
     void writeWithAutoCommitIsACommit() {
-        Fault fault = db.faults().commit().after("INSERT into orders").serveAndClose();
+        Fault fault = db.faults().commit().after("INSERT into orders").closeAfter();
 
         assertThat(linked().outcomes(SELL_FIRST, ORDER))
                 .startsWith("ok")
@@ -364,7 +364,7 @@ abstract class LinkContract extends LinkTestBase {
     final void assertAnswersGetLost(Function<Client, String> write, String name) {
         Fault alone = world.faults().at(name).onCall(1).inject("lose-answer");
         assertThat(write.apply(linked())).contains(" 08");
-        Fault selected = db.faults().commit().after(name).once().reset();
+        Fault selected = db.faults().commit().after(name).once().loseRequest();
         assertThat(write.apply(linked())).contains(" 08");
 
         Fault atCommit = world.faults().at("COMMIT after " + name).onCall(1).inject("lose-answer");
@@ -379,7 +379,7 @@ abstract class LinkContract extends LinkTestBase {
 
     @Test
     void requestThatWritesNothingIsNoCommit() {
-        Fault fault = db.faults().commit().reset();
+        Fault fault = db.faults().commit().loseRequest();
         Client shop = linked();
         assertThat(shop.outcomes("select now()", "select concat('a', 'b')")).containsOnly("ok");
         shop.begin();

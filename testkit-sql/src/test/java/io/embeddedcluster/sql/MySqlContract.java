@@ -168,7 +168,7 @@ abstract class MySqlContract extends LinkContract {
     @Test
     void questionsOfTheLinkKeepTheFactsOfTheLastStatement() {
         admin.run("create table tickets (id int auto_increment primary key)");
-        Fault fault = db.faults().commit().after("INSERT into orders").reset();
+        Fault fault = db.faults().commit().after("INSERT into orders").loseRequest();
         Client shop = linked();
         shop.run("insert into tickets values (null), (null)");
 

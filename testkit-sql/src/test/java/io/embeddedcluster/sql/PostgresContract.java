@@ -156,7 +156,7 @@ abstract class PostgresContract extends LinkContract {
     void secondWriteOfAWithIsAMomentAndKeepsItsCommit() {
         List<Fault> faults = List.of(
                 db.faults().statement("INSERT into outbox").once().deadlock(),
-                db.faults().commit().after("INSERT into outbox").once().serveAndReset());
+                db.faults().commit().after("INSERT into outbox").once().loseAnswer());
         Client shop = linked();
         shop.begin();
         shop.outcomes(WITH_OUTBOX, "rollback", WITH_OUTBOX, "commit");

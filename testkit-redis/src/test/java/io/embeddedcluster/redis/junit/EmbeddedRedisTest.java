@@ -54,7 +54,7 @@ class EmbeddedRedisTest {
                 .command("SET")
                 .key("hat")
                 .once()
-                .serveAndReset();
+                .loseAnswer();
         client.set("coat", "red");
         assertThatThrownBy(() -> client.set("hat", "blue")).isInstanceOf(JedisConnectionException.class);
         assertThat(client.get("hat")).isEqualTo("blue");

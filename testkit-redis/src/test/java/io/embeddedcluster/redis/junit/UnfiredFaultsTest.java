@@ -92,7 +92,7 @@ class UnfiredFaultsTest {
         assertThat(run("idle").getThrowable().orElseThrow().getMessage().lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("never fired", "INCR of key closed"),
-                        line -> assertThat(line).contains("never fired", "reset of DECR"),
+                        line -> assertThat(line).contains("never fired", "lose request of DECR"),
                         line -> assertThat(line).contains("selected GET at", "loseAnswer()"),
                         line -> assertThat(line).contains("selected the moment INCR", "inject(fault)"),
                         line -> assertThat(line).contains("selected the schedule", "start()"));
@@ -107,7 +107,7 @@ class UnfiredFaultsTest {
                         .lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("key=cuont", "only about: key count.", "mayNotFire()"),
-                        line -> assertThat(line).contains("reset of DECR", "served only: INCR"),
+                        line -> assertThat(line).contains("lose request of DECR", "served only: INCR"),
                         line -> assertThat(line).contains("counted only 1 of 2 calls"));
     }
 
@@ -131,7 +131,7 @@ class UnfiredFaultsTest {
         assertThat(results.containerEvents().failed().list())
                 .singleElement()
                 .asString()
-                .contains("never fired: reset of DECR")
+                .contains("never fired: lose request of DECR")
                 .doesNotContain("of INCR");
     }
 
@@ -174,7 +174,7 @@ class UnfiredFaultsTest {
         static void inject(RedisCluster redis) {
             RedisNodeFaults faults = redis.faults().on(redis.nodes().get(0));
             faults.command("INCR").delayResponse(Duration.ofMillis(1));
-            faults.command("DECR").reset();
+            faults.command("DECR").loseRequest();
         }
 
         @Test
@@ -203,7 +203,7 @@ class UnfiredFaultsTest {
         void misspelledKey(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             RedisNodeFaults faults = redis.faults().on(redis.nodes().get(0));
             faults.command("INCR").key("cuont").loseAnswer();
-            faults.command("DECR").reset();
+            faults.command("DECR").loseRequest();
             faults.command("INCR").onCall(2).loseAnswer();
             client.sync().incr("count");
         }
@@ -219,7 +219,7 @@ class UnfiredFaultsTest {
                     .on(redis.nodes().get(0))
                     .command("INCR")
                     .withProbability(1e-12)
-                    .reset();
+                    .loseRequest();
             client.sync().incr("count");
         }
 
@@ -234,7 +234,7 @@ class UnfiredFaultsTest {
             world.faults().at("INCR of key count").inject("late-answer");
             Fault asked = world.faults().at("INCR of key other").inject("late-answer");
             Fault closed =
-                    redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
+                    redis.faults().on(redis.nodes().get(0)).command("DECR").loseRequest();
             world.faults().at("INCR of key third").inject("late-answer").mayNotFire();
             client.sync().incr("count");
             closed.close();
@@ -256,7 +256,7 @@ class UnfiredFaultsTest {
         @Test
         void idle(World world, RedisCluster redis, StatefulRedisConnection<String, String> client) {
             world.faults().at("INCR of key closed").inject("late-answer").close();
-            redis.faults().on(redis.nodes().get(0)).command("DECR").reset();
+            redis.faults().on(redis.nodes().get(0)).command("DECR").loseRequest();
             redis.faults().on(redis.nodes().get(0)).command("GET").once();
             redis.faults().clients().to(redis.nodes().get(0)); // a mere target fails no test
             world.faults().at("INCR").onCall(2);

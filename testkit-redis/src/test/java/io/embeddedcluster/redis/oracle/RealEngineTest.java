@@ -64,7 +64,7 @@ class RealEngineTest {
         try (RedisCluster redis =
                 real().singleServer().appendFsync(AppendFsync.ALWAYS).start()) {
             ClusterNode server = redis.node(1);
-            redis.faults().on(server).command("INCR").once().serveAndReset();
+            redis.faults().on(server).command("INCR").once().loseAnswer();
             try (Jedis client = connect(server)) {
                 assertThatThrownBy(() -> client.incr("count")).isInstanceOf(JedisConnectionException.class);
             }

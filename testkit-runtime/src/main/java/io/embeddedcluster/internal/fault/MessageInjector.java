@@ -56,11 +56,6 @@ public record MessageInjector(RequestChoice choice) implements MessageFaults {
         return disturb("lose message", new Verdict.Reset());
     }
 
-    @Override
-    public Fault reset() {
-        return disturb("reset", new Verdict.Reset());
-    }
-
     private Fault disturb(String what, RequestVerdict verdict) {
         return choice.disturb(what, verdict, AnswerVerdict.PASS, false, () -> {});
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 
 /**
- * Injects faults into the requests of any protocol. A fault with an older name keeps its older description, because scripts read it.
+ * Injects faults into the requests of any protocol.
  *
  * <p>Immutable. Threading: any thread but an event loop.
  *
@@ -86,11 +86,6 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
     }
 
     @Override
-    public final Fault reset() {
-        return ofRequest("reset", new Verdict.Reset());
-    }
-
-    @Override
     public final Fault dropResponse() {
         return ofAnswer("drop response", new Verdict.Drop());
     }
@@ -106,18 +101,8 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
     }
 
     @Override
-    public final Fault serveAndReset() {
-        return ofAnswer("serve and reset", new Verdict.Reset());
-    }
-
-    @Override
     public final Fault closeAfter() {
         return ofAnswer("close after", new Verdict.Close("a fault closes the connection"));
-    }
-
-    @Override
-    public final Fault serveAndClose() {
-        return ofAnswer("serve and close", new Verdict.Close("a fault closes the connection"));
     }
 
     @Override

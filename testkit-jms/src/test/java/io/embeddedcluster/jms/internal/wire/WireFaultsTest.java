@@ -30,9 +30,9 @@ class WireFaultsTest extends WireTestBase {
     @ParameterizedTest
     @MethodSource(WAYS)
     void senderCannotTellALostSendFromALostReceipt(Way way) throws Exception {
-        failingSend(way, "lost", JmsRequestFaults::reset);
-        failingSend(way, "stored", JmsRequestFaults::serveAndReset);
-        failingSend(way, "also stored", JmsRequestFaults::serveAndClose);
+        failingSend(way, "lost", JmsRequestFaults::loseRequest);
+        failingSend(way, "stored", JmsRequestFaults::loseAnswer);
+        failingSend(way, "also stored", JmsRequestFaults::closeAfter);
 
         assertThat(stored(way)).containsExactly("stored", "also stored");
     }
@@ -100,9 +100,9 @@ class WireFaultsTest extends WireTestBase {
     void messageComesAgainOnlyIfItsAcknowledgementIsLost(Way way) throws Exception {
         connect(way, false).send(queue, "order");
 
-        receiveInto(way, next(way, JmsRequest.ACKNOWLEDGE).reset());
+        receiveInto(way, next(way, JmsRequest.ACKNOWLEDGE).loseRequest());
         assertThat(stored(way)).containsExactly("order");
-        receiveInto(way, next(way, JmsRequest.ACKNOWLEDGE).serveAndReset());
+        receiveInto(way, next(way, JmsRequest.ACKNOWLEDGE).loseAnswer());
         awaitStored(way);
     }
 
@@ -147,8 +147,8 @@ class WireFaultsTest extends WireTestBase {
     @ParameterizedTest
     @MethodSource(WAYS)
     void clientCannotTellALostCommitFromALostAnswer(Way way) throws Exception {
-        failingCommit(way, "lost", JmsRequestFaults::reset);
-        failingCommit(way, "stored", JmsRequestFaults::serveAndReset);
+        failingCommit(way, "lost", JmsRequestFaults::loseRequest);
+        failingCommit(way, "stored", JmsRequestFaults::loseAnswer);
 
         assertThat(stored(way)).containsExactly("stored");
     }
@@ -164,11 +164,11 @@ class WireFaultsTest extends WireTestBase {
     @ParameterizedTest
     @MethodSource(WAYS)
     void connectAndSubscribeFailWithTheirConnection(Way way) throws Exception {
-        Fault ofConnect = faults(way).request(JmsRequest.CONNECT).once().serveAndReset();
+        Fault ofConnect = faults(way).request(JmsRequest.CONNECT).once().loseAnswer();
         assertThatThrownBy(() -> connect(way, false))
                 .isInstanceOfAny(jakarta.jms.JMSException.class, IOException.class);
         Client client = connect(way, false);
-        Fault ofSubscribe = next(way, JmsRequest.SUBSCRIBE).serveAndReset();
+        Fault ofSubscribe = next(way, JmsRequest.SUBSCRIBE).loseAnswer();
         assertThatThrownBy(() -> client.subscribe(queue))
                 .isInstanceOfAny(jakarta.jms.JMSException.class, IOException.class);
 

@@ -101,7 +101,7 @@ class WireFeaturesTest extends WireTestBase {
         first.send(queue, "twice on purpose");
         first.send(queue, "twice on purpose");
         assertThat(findings(way)).isEmpty();
-        Fault fault = next(way, JmsRequest.SEND).serveAndReset();
+        Fault fault = next(way, JmsRequest.SEND).loseAnswer();
         assertThatThrownBy(() -> first.send(queue, "order")).isInstanceOfAny(JMSException.class, IOException.class);
         connect(way, false).send(queue, "order");
 
@@ -204,7 +204,7 @@ class WireFeaturesTest extends WireTestBase {
         session.getXAResource().start(xid, XAResource.TMNOFLAGS);
         session.createProducer(session.createQueue(queue.name())).send(session.createTextMessage("order"));
         session.getXAResource().end(xid, XAResource.TMSUCCESS);
-        Fault fault = next(way, JmsRequest.PREPARE).serveAndReset();
+        Fault fault = next(way, JmsRequest.PREPARE).loseAnswer();
         RequestLog commits = faults(way).request(JmsRequest.COMMIT).record();
 
         assertThatThrownBy(() -> session.getXAResource().prepare(xid)).isInstanceOf(XAException.class);
