@@ -439,7 +439,7 @@ class RequestFaultTest {
             Future<RecordMetadata> refused = producer.send(new ProducerRecord<>(topic, "a"));
             await().until(() -> refusal.timesFired() > 0);
 
-            refusal.closeAfter(Duration.ofMillis(300));
+            refusal.lastFor(Duration.ofMillis(300));
 
             refused.get(20, TimeUnit.SECONDS);
             assertThat(refusal.isActive()).isFalse();

@@ -41,7 +41,7 @@ public interface Fault extends AutoCloseable {
      * @param time more than zero
      * @return this
      */
-    Fault closeAfter(Duration time);
+    Fault lastFor(Duration time);
 
     /** Ends the fault. A second call does nothing. */
     @Override

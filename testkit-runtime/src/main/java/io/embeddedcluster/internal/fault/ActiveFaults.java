@@ -266,7 +266,7 @@ public final class ActiveFaults {
         }
 
         @Override
-        public Fault closeAfter(Duration time) {
+        public Fault lastFor(Duration time) {
             Durations.requirePositive("time", time);
             return endedBy(engine.repeat("fault", time, this::close));
         }

@@ -67,8 +67,8 @@ final class RecordedRequests {
             }
 
             @Override
-            public Fault closeAfter(Duration time) {
-                Fault unusedWatch = watch.closeAfter(time);
+            public Fault lastFor(Duration time) {
+                Fault unusedWatch = watch.lastFor(time);
                 return this;
             }
 
