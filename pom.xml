@@ -40,6 +40,7 @@
     <module>testkit-agent</module>
     <module>testkit-libraries</module>
     <module>testkit-runtime</module>
+    <module>testkit-explore</module>
     <module>testkit-core</module>
     <module>testkit-junit5</module>
     <module>testkit-schema-registry</module>
@@ -173,6 +174,11 @@
       <dependency>
         <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-explore</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,11 @@
       </dependency>
       <dependency>
         <groupId>io.embeddedcluster</groupId>
+        <artifactId>testkit-explore</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.embeddedcluster</groupId>
         <artifactId>testkit-core</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -59,7 +59,7 @@
       <optional>true</optional>
     </dependency>
 
-    <!-- Runs an ordinary test again for an exploration. Maven, Gradle and IDEs bring their own version. -->
+    <!-- For the listeners of the launcher. Maven, Gradle and IDEs bring their own version. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
@@ -114,9 +114,6 @@
         <directory>${project.build.directory}/licenses</directory>
       </resource>
       <resource>
-        <directory>${project.build.directory}/cures</directory>
-      </resource>
-      <resource>
         <directory>${maven.multiModuleProjectDirectory}/testkit-agent/target/bundle</directory>
         <targetPath>io/embeddedcluster/internal/jvm</targetPath>
       </resource>
@@ -152,39 +149,7 @@
               </arguments>
             </configuration>
           </execution>
-          <execution>
-            <id>cures</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <mainClass>io.embeddedcluster.codegen.CuresPage</mainClass>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <additionalClasspathElements>
-                <element>${maven.multiModuleProjectDirectory}/build-support/testkit-codegen/target/classes</element>
-              </additionalClasspathElements>
-              <arguments>
-                <argument>${maven.multiModuleProjectDirectory}/docs/mistakes.md</argument>
-                <argument>${project.build.directory}/cures</argument>
-                <argument>io/embeddedcluster/internal/explore/explain/mistakes.html</argument>
-              </arguments>
-            </configuration>
-          </execution>
         </executions>
-        <dependencies>
-          <dependency>
-            <groupId>org.commonmark</groupId>
-            <artifactId>commonmark-ext-gfm-tables</artifactId>
-            <version>${commonmark.version}</version>
-          </dependency>
-          <dependency>
-            <groupId>org.commonmark</groupId>
-            <artifactId>commonmark-ext-heading-anchor</artifactId>
-            <version>${commonmark.version}</version>
-          </dependency>
-        </dependencies>
       </plugin>
       <plugin>
         <!-- Never runs here. Its dependencies alone make the reactor build the build steps and the agent first. -->

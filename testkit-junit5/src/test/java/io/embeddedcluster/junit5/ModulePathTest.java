@@ -113,6 +113,7 @@ class ModulePathTest {
             }
         }
         packageFolders(modules, "testkit-runtime", "io/embeddedcluster/fault/Fault.class");
+        packageFolders(modules, "testkit-explore", "io/embeddedcluster/internal/explore/Exploration.class");
         packageFolders(modules, "testkit-core", "io/embeddedcluster/Cluster.class");
         packageFolders(modules, "testkit-junit5", "io/embeddedcluster/junit5/EmbeddedCluster.class");
         compileApplication(modules);

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.bridge;
 
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
@@ -11,10 +12,14 @@ import java.util.function.Supplier;
 public final class Bridge {
     private static final RunData DATA = new RunData();
     private static final LastingParts LASTING = new LastingParts();
-    private static volatile Optional<Explorer> explorer = Optional.empty();
+    /** The loader of a test can have a second copy of the testkit, as in Quarkus. */
+    private static final Optional<Explorer> EXPLORER =
+            ServiceLoader.load(Explorer.class, Explorer.class.getClassLoader()).findFirst();
+
+    private static volatile Optional<Explorations> explorations = Optional.empty();
 
     /** The explorations of this JVM. */
-    public interface Explorer {
+    public interface Explorations {
         /** As {@link Bridge#undeclaredRun}. */
         Optional<? extends CollectingRun> undeclaredRun();
 
@@ -27,6 +32,11 @@ public final class Bridge {
 
     private Bridge() {}
 
+    static Explorer explorer() {
+        return EXPLORER.orElseThrow(() -> new IllegalStateException(
+                "the class path lacks testkit-explore (expected: the module of a system with all its dependencies)"));
+    }
+
     /** {@return the databases that outlast a run} */
     public static RunData data() {
         return DATA;
@@ -37,20 +47,20 @@ public final class Bridge {
         return LASTING;
     }
 
-    /** {@return the explorer of this JVM} The first call decides. */
-    public static synchronized Explorer explorer(Supplier<Explorer> first) {
-        explorer = explorer.or(() -> Optional.of(first.get()));
-        return explorer.orElseThrow();
+    /** {@return the explorations of this JVM} The first call decides. */
+    public static synchronized Explorations explorations(Supplier<Explorations> first) {
+        explorations = explorations.or(() -> Optional.of(first.get()));
+        return explorations.orElseThrow();
     }
 
     /** {@return the present run, if it collects the clusters that no annotation has declared} */
     public static Optional<CollectingRun> undeclaredRun() {
-        return explorer.flatMap(Explorer::undeclaredRun);
+        return explorations.flatMap(Explorations::undeclaredRun);
     }
 
     /** {@return the keeper of the present run's application context, if a worker wants to keep this context} It need not have started yet. */
     public static Optional<ContextKeeper> keptContext() {
-        return explorer.flatMap(Explorer::keptContext);
+        return explorations.flatMap(Explorations::keptContext);
     }
 
     /** {@return whether a worker keeps an application context that has started} */
@@ -60,6 +70,6 @@ public final class Bridge {
 
     /** Shows the present run the world of an application context that has no bean yet. */
     public static void contextStarts(JoinedWorld world) {
-        explorer.ifPresent(known -> known.contextStarts(world));
+        explorations.ifPresent(known -> known.contextStarts(world));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Connects an exploration with Spring, Testcontainers and the databases. Start with {@code Bridge}. The package knows no class of the
- * exploration. Threading: any thread but an event loop.
+ * Connects the module {@code testkit-explore} with the JUnit extension, the programs, Spring, Testcontainers and the databases. Start with
+ * {@code Explorer} and {@code Bridge}. Threading: any thread but an event loop.
  */
 @NullMarked
 package io.embeddedcluster.internal.bridge;

@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.internal.application.LinePort;
+import io.embeddedcluster.internal.bridge.ProgramExplorer;
 import io.embeddedcluster.internal.engine.Causes;
-import io.embeddedcluster.internal.explore.program.ProgramExplorer;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.internal.world.JoinedWorld;

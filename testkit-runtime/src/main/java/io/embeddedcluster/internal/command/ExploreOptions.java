@@ -2,7 +2,8 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.explore.program.ProgramExplorer;
+import io.embeddedcluster.internal.bridge.Explorer;
+import io.embeddedcluster.internal.bridge.ProgramExplorer;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.world.World;
@@ -80,7 +81,7 @@ final class ExploreOptions {
             names = "--accepted",
             paramLabel = "<file>",
             scope = ScopeType.INHERIT,
-            description = "File with accepted finds; " + ProgramExplorer.ACCEPTED_FINDS + " by default, if it exists.")
+            description = "File with accepted finds; " + Explorer.ACCEPTED_FINDS + " by default, if it exists.")
     private @Nullable Path accepted;
 
     @Option(
@@ -111,7 +112,7 @@ final class ExploreOptions {
     /** {@return the exit status of the program, after it has explored the test} */
     int run(List<LaunchedSystem> systems) throws IOException, InterruptedException {
         CommandLine program = Objects.requireNonNull(spec).commandLine();
-        ProgramExplorer explorer;
+        ProgramExplorer.Prepared explorer;
         List<ArmedFault.Aim> aims;
         try {
             explorer = explorer();
@@ -122,26 +123,27 @@ final class ExploreOptions {
         return aims.isEmpty() ? explore(systems, explorer, program) : repeat(systems, aims);
     }
 
-    private ProgramExplorer explorer() throws IOException {
+    private ProgramExplorer.Prepared explorer() throws IOException {
         test.check("explore");
         if (parallelism != null && (parallelism < 1 || parallelism > MOST_PARALLEL)) {
             throw new IllegalArgumentException(
                     "--parallel: " + parallelism + " (expected: 1 to " + MOST_PARALLEL + ")");
         }
-        return new ProgramExplorer(new ProgramExplorer.Options(
-                Shown.value(String.join(" ", test.command)),
-                test.ofWorld.seed,
-                seconds,
-                shard,
-                fail,
-                outside,
-                except,
-                also,
-                Objects.requireNonNullElse(parallelism, 1),
-                accepted));
+        return ProgramExplorer.get()
+                .prepare(new ProgramExplorer.Options(
+                        Shown.value(String.join(" ", test.command)),
+                        test.ofWorld.seed,
+                        seconds,
+                        shard,
+                        fail,
+                        outside,
+                        except,
+                        also,
+                        Objects.requireNonNullElse(parallelism, 1),
+                        accepted));
     }
 
-    private int explore(List<LaunchedSystem> systems, ProgramExplorer explorer, CommandLine program) {
+    private int explore(List<LaunchedSystem> systems, ProgramExplorer.Prepared explorer, CommandLine program) {
         if (Files.exists(results) && !Files.isDirectory(results)) {
             throw new IllegalArgumentException("--results: " + results + " (expected: a folder, not a file)");
         }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.internal.explore.program.ProgramExplorer;
+import io.embeddedcluster.internal.bridge.Explorer;
+import io.embeddedcluster.internal.bridge.ProgramExplorer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class MergeCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "<path>",
-            description = "Files that end in " + ProgramExplorer.SUMMARY_ENDING + ", or folders with such files.")
+            description = "Files that end in " + Explorer.SUMMARY_ENDING + ", or folders with such files.")
     private List<Path> paths = new ArrayList<>();
 
     @Option(names = "--fail", paramLabel = "<results>", description = "What gives the status 1, as for explore.")
@@ -47,11 +48,12 @@ public final class MergeCommand implements Callable<Integer> {
         }
         Path first = paths.get(0).toRealPath();
         Path folder = Files.isDirectory(first) ? first : first.resolveSibling("");
-        return ProgramExplorer.merge(
-                        files,
-                        fail,
-                        folder,
-                        Objects.requireNonNull(spec).commandLine().getOut())
+        return ProgramExplorer.get()
+                        .merge(
+                                files,
+                                fail,
+                                folder,
+                                Objects.requireNonNull(spec).commandLine().getOut())
                 ? CommandLine.ExitCode.OK
                 : CommandLine.ExitCode.SOFTWARE;
     }
@@ -61,11 +63,11 @@ public final class MergeCommand implements Callable<Integer> {
             return List.of(path.toRealPath());
         }
         try (Stream<Path> all = Files.isDirectory(path) ? Files.walk(path.toRealPath()) : Stream.empty()) {
-            List<Path> files = all.filter(file -> file.toString().endsWith(ProgramExplorer.SUMMARY_ENDING))
+            List<Path> files = all.filter(file -> file.toString().endsWith(Explorer.SUMMARY_ENDING))
                     .toList();
             if (files.isEmpty()) {
-                throw new IllegalArgumentException(path + " (expected: a file that ends in "
-                        + ProgramExplorer.SUMMARY_ENDING + ", or a folder with such files)");
+                throw new IllegalArgumentException(path + " (expected: a file that ends in " + Explorer.SUMMARY_ENDING
+                        + ", or a folder with such files)");
             }
             return files;
         }

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.command;
 
-import io.embeddedcluster.internal.explore.program.ProgramExplorer;
+import io.embeddedcluster.internal.bridge.ProgramExplorer;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
@@ -18,12 +18,13 @@ public record OwnTest(String name, LaunchedSystem system, Consumer<World> steps)
 
     /** As {@link ProgramExplorer#exploreOwnTest}. */
     public Optional<Boolean> explore(Duration limit, long seed, PrintWriter out) {
-        return ProgramExplorer.exploreOwnTest(
-                name,
-                ofRun -> new Execution(LaunchedWorld.start(List.of(system), ofRun, false), steps),
-                limit,
-                seed,
-                out);
+        return ProgramExplorer.get()
+                .exploreOwnTest(
+                        name,
+                        ofRun -> new Execution(LaunchedWorld.start(List.of(system), ofRun, false), steps),
+                        limit,
+                        seed,
+                        out);
     }
 
     private record Execution(LaunchedWorld launched, Consumer<World> steps) implements ProgramExplorer.Execution {

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.bridge.JunitExplorer;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.cluster.FaultCleanup;
@@ -39,7 +39,7 @@ abstract class ClusterLifecycle extends FailureReports
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        JunitExplorer.testBegins(context);
+        JunitExplorer.get().testBegins(context);
         if (!isInCharge(context)) {
             return;
         }
@@ -47,7 +47,7 @@ abstract class ClusterLifecycle extends FailureReports
         NewInstances.requireSameCluster(system, context);
         ParallelTests.awaitTurn(context);
         useCluster(context);
-        JunitExplorer.clusterRuns(context);
+        JunitExplorer.get().clusterRuns(context);
     }
 
     /** Does nothing if the test uses the cluster already. */
@@ -85,7 +85,7 @@ abstract class ClusterLifecycle extends FailureReports
             Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
         followCluster(context);
-        JunitExplorer.beforeEachBegins(context);
+        JunitExplorer.get().beforeEachBegins(context);
         method.proceed();
     }
 
@@ -105,7 +105,7 @@ abstract class ClusterLifecycle extends FailureReports
 
     private void runTest(Invocation<Void> test, ExtensionContext context) throws Throwable {
         followCluster(context);
-        JunitExplorer.proceedDeclared(test, context);
+        JunitExplorer.get().proceedDeclared(test, context);
     }
 
     @Override
@@ -151,7 +151,7 @@ abstract class ClusterLifecycle extends FailureReports
                         .effects()
                         .unusedChecks()
                         .requireNoneOfThisThread());
-        JunitExplorer.declaredTestEnds(context);
+        JunitExplorer.get().declaredTestEnds(context);
     }
 
     /** The faults of a {@code @BeforeAll} method have all tests of the class to fire, also the nested tests. */
@@ -159,7 +159,7 @@ abstract class ClusterLifecycle extends FailureReports
     public void afterAll(ExtensionContext context) {
         FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FAULTS_OF_CLASS, FaultCleanup.class);
         List<String> unfired = faults == null ? List.of() : faults.takeUnfiredOfClass();
-        JunitExplorer.declaredClassEnds(context);
+        JunitExplorer.get().declaredClassEnds(context);
         failFor(unfired, context);
     }
 

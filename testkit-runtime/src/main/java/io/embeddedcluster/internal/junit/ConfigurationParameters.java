@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.junit;
 
+import io.embeddedcluster.internal.bridge.JunitExplorer;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.SettingNames;
-import io.embeddedcluster.internal.explore.junit.JunitExplorer;
 import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -99,7 +99,7 @@ public final class ConfigurationParameters {
     private Set<String> names(Set<String> settingNames) {
         Set<String> names = new TreeSet<>(settingNames);
         names.addAll(List.of(seed, DROP_IN, DROP_IN_DOCKER, DROP_IN_IGNORE, DROP_IN_LINKS, SQL_LINKS, EXPLORE));
-        names.addAll(JunitExplorer.SETTINGS);
+        names.addAll(JunitExplorer.get().settings());
         numbers.forEach(number -> names.add(prefix + number));
         return names;
     }

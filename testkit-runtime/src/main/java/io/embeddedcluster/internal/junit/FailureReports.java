@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.history.History;
-import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.bridge.JunitExplorer;
 import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -33,13 +33,15 @@ abstract class FailureReports
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         throw withCluster(
-                context, JunitExplorer.finishRun(context, Optional.of(failure)).orElse(failure));
+                context,
+                JunitExplorer.get().finishRun(context, Optional.of(failure)).orElse(failure));
     }
 
     /** The run of an exploration can fail although its test method has passed. */
     @Override
     public void afterTestExecution(ExtensionContext context) throws Exception {
-        Optional<Throwable> failure = JunitExplorer.finishRun(context, context.getExecutionException())
+        Optional<Throwable> failure = JunitExplorer.get()
+                .finishRun(context, context.getExecutionException())
                 .map(thrown -> withCluster(context, thrown));
         if (failure.isPresent()) {
             if (failure.get() instanceof Error error) {
@@ -56,7 +58,7 @@ abstract class FailureReports
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        JunitExplorer.beforeEachFails();
+        JunitExplorer.get().beforeEachFails();
         throw withCluster(context, failure);
     }
 
@@ -80,7 +82,7 @@ abstract class FailureReports
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw JunitExplorer.afterEachFails(context, failure).orElseGet(() -> withCluster(context, failure));
+        throw JunitExplorer.get().afterEachFails(context, failure).orElseGet(() -> withCluster(context, failure));
     }
 
     @Override

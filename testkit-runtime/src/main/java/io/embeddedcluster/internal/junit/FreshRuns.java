@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.bridge.JunitExplorer;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -59,7 +59,7 @@ public record FreshRuns(List<ClusterDeclaration<?>> declarations, ExtensionConte
             run.run();
             return;
         }
-        JunitExplorer.undoAfter(() -> {
+        JunitExplorer.get().undoAfter(() -> {
             run.run();
             replaceClustersOfOwner(0);
         });

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.bridge.JunitExplorer;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -23,13 +23,13 @@ public final class UndeclaredClusters extends FailureReports
 
     @Override
     public void beforeAll(ExtensionContext context) throws ClassNotFoundException {
-        JunitExplorer.classBegins(context);
+        JunitExplorer.get().classBegins(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        JunitExplorer.testBegins(context);
-        JunitExplorer.setUpBegins(context);
+        JunitExplorer.get().testBegins(context);
+        JunitExplorer.get().setUpBegins(context);
         JoinedWorld.forgetLastOfUser();
     }
 
@@ -38,7 +38,7 @@ public final class UndeclaredClusters extends FailureReports
     public <T> T interceptTestClassConstructor(
             Invocation<T> constructor, ReflectiveInvocationContext<Constructor<T>> which, ExtensionContext context)
             throws Throwable {
-        JunitExplorer.setUpBegins(context);
+        JunitExplorer.get().setUpBegins(context);
         return constructor.proceed();
     }
 
@@ -46,7 +46,7 @@ public final class UndeclaredClusters extends FailureReports
     public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)
             throws Throwable {
-        JunitExplorer.proceed(test, context);
+        JunitExplorer.get().proceed(test, context);
     }
 
     @Override
@@ -58,11 +58,11 @@ public final class UndeclaredClusters extends FailureReports
 
     @Override
     public void afterEach(ExtensionContext context) {
-        JunitExplorer.testEnds(context);
+        JunitExplorer.get().testEnds(context);
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        JunitExplorer.classEnds(context);
+        JunitExplorer.get().classEnds(context);
     }
 }

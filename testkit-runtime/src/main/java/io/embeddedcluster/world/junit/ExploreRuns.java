@@ -1,6 +1,6 @@
 package io.embeddedcluster.world.junit;
 
-import io.embeddedcluster.internal.explore.junit.JunitExplorer;
+import io.embeddedcluster.internal.bridge.JunitExplorer;
 import io.embeddedcluster.internal.junit.FaultTemplate;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import java.util.List;
@@ -22,9 +22,10 @@ final class ExploreRuns implements FaultTemplate {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         ExploreTest explore = AnnotationSupport.findAnnotation(context.getRequiredTestMethod(), ExploreTest.class)
                 .orElseThrow();
-        return JunitExplorer.invocations(
-                context,
-                new JunitExplorer.Attributes(
-                        explore.seconds(), explore.seed(), List.of(explore.except()), List.of(explore.also())));
+        return JunitExplorer.get()
+                .invocations(
+                        context,
+                        new JunitExplorer.Attributes(
+                                explore.seconds(), explore.seed(), List.of(explore.except()), List.of(explore.also())));
     }
 }

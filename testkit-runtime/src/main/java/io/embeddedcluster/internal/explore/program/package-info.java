@@ -1,5 +1,0 @@
-/** Explores the command of a stand-alone program. The program enters through {@code ProgramExplorer}. */
-@NullMarked
-package io.embeddedcluster.internal.explore.program;
-
-import org.jspecify.annotations.NullMarked;
