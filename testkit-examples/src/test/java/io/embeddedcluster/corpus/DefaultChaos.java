@@ -19,7 +19,7 @@ final class DefaultChaos implements TestTemplateInvocationContextProvider, Execu
     private static final ChaosTemplate TEMPLATE = new ChaosTemplate() {
         @Override
         protected ChaosSettings settings(Method test) {
-            return new ChaosSettings(10, List.of(), List.of(), 300, 0, 0, false);
+            return new ChaosSettings(10, List.of(), List.of(), 300, 0, 0);
         }
     };
 

@@ -7,6 +7,7 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.world.Storm;
+import io.embeddedcluster.world.junit.ChaosTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Under the faults that reach it, a wrong application fails, and its corrected twin passes. */
 @Timeout(120)
 @Tag("slow")
-@SuppressWarnings("deprecation") // only the older ChaosTest keeps the type of each exception
 class ApplicationFaultsTest {
 
     /** The test cases run once as a wrong application, and once as its twin. */
@@ -49,7 +49,9 @@ class ApplicationFaultsTest {
         isWrong = true;
         List<Throwable> failures = Runs.failures(Runs.of(testCase));
         assertThat(failures).hasSize(1);
-        return failures.get(0);
+        Throwable failure = failures.get(0);
+        // If the history has findings, they come first, and the application's exception is the cause.
+        return String.valueOf(failure.getMessage()).startsWith("The history shows: ") ? failure.getCause() : failure;
     }
 
     /** A wrong application goes on until a fault hits it. */

@@ -6,6 +6,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,7 +19,6 @@ import org.junit.platform.testkit.engine.Event;
 
 /** A chaos test runs several times under faults, and says how to repeat a run that failed. */
 @Tag("versions")
-@SuppressWarnings("deprecation") // the older name must keep working
 class ChaosTestTest {
 
     private static final AtomicInteger RUNS = new AtomicInteger();

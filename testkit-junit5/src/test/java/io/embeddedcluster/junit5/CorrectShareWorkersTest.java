@@ -9,6 +9,7 @@ import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.ChaosTest;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ class CorrectShareWorkersTest {
     @BeforeEach
     void prepareGroup(@ClientConfig("group.id=workers") KafkaShareConsumer<String, String> unused) {}
 
-    @io.embeddedcluster.world.junit.ChaosTest(runs = 5, applicationFaults = ApplicationFault.ANY, shrinkSeconds = 0)
+    @ChaosTest(runs = 5, applicationFaults = ApplicationFault.ANY, shrinkSeconds = 0)
     void storm(Cluster cluster, World world, Storm storm, KafkaProducer<String, String> shop) throws Exception {
         Effects<String> shipped = startWorkers(world);
         int count = 0;

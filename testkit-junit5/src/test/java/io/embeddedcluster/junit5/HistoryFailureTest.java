@@ -8,6 +8,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Effects;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -74,12 +75,13 @@ class HistoryFailureTest {
     }
 
     @Test
-    void aChaosTestHasAHistoryAndKeepsItsException() {
+    void aChaosTestHasAHistory() {
         Throwable failure = Runs.failures(Runs.of(ChaosTestCase.class)).get(0);
 
-        assertThat(failure).isInstanceOf(IllegalStateException.class).hasMessage("the test's own words");
-        assertThat(failure.getSuppressed())
-                .anyMatch(report -> report.toString().contains("duplicate-batch: " + FINDING));
+        assertThat(failure)
+                .hasMessageStartingWith("The history shows: " + FINDING)
+                .hasMessageEndingWith("the test's own words")
+                .hasCauseInstanceOf(IllegalStateException.class);
     }
 
     @EmbeddedCluster(topics = @Topic(name = "orders"))

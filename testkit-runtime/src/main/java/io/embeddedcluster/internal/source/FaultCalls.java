@@ -28,7 +28,6 @@ public final class FaultCalls {
 
     private static final Set<String> TYPES = Set.of(
             "eu.rekawek.toxiproxy.ToxiproxyClient",
-            TESTKIT + "junit5.ChaosTest",
             TESTKIT + "junit5.PlantedBug",
             TESTKIT + "world.junit.ChaosTest",
             TESTKIT + "world.junit.ExploreTest");

@@ -19,7 +19,6 @@ final class ChaosRuns extends ChaosTemplate {
                 List.of(chaos.applicationFaults()),
                 chaos.everyMillis(),
                 chaos.seed(),
-                chaos.shrinkSeconds(),
-                false);
+                chaos.shrinkSeconds());
     }
 }

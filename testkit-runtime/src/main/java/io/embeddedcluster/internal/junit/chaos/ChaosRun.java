@@ -4,7 +4,6 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.fault.BeforeCleanup;
 import io.embeddedcluster.internal.fault.SeededSchedule;
-import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.Storm;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 /**
  * One run of a chaos test.
  *
- * @param keepsException as in {@link ChaosSettings}
  * @param warning a sentence for the failure of this run
  * @param schedules gets the seed of the world
  * @param observer learns whether the run fails
@@ -33,7 +31,6 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
  */
 record ChaosRun(
         String name,
-        boolean keepsException,
         Optional<String> warning,
         LongFunction<ChaosSchedule> schedules,
         Extension observer,
@@ -70,9 +67,6 @@ record ChaosRun(
             Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
         JoinedWorld world = TestWorlds.of(context);
-        if (keepsException && world.clusters().size() == 1) {
-            ClusterAtFailure.keepException(context);
-        }
         world.history().start();
         ChaosSchedule schedule = schedules.apply(world.seed());
         long faultCount;

@@ -6,19 +6,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The attributes of a chaos test. Both annotations {@code ChaosTest} explain them.
- *
- * @param keepsException whether a run with one cluster fails with the test's own exception, even if the history has findings
- */
+/** The attributes of a chaos test. The annotation {@code ChaosTest} explains them. */
 public record ChaosSettings(
         int runs,
         List<FaultKind> faults,
         List<ApplicationFault> applicationFaults,
         long everyMillis,
         long seed,
-        int shrinkSeconds,
-        boolean keepsException) {
+        int shrinkSeconds) {
 
     /** {@return what is wrong with these values; empty if they are allowed} */
     Optional<String> complaint() {

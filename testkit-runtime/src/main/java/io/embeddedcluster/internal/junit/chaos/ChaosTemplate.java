@@ -62,7 +62,6 @@ public abstract class ChaosTemplate implements FaultTemplate {
         IntStream.rangeClosed(1, settings.runs())
                 .forEach(number -> junit.accept(new ChaosRun(
                         "run " + number + " of " + settings.runs(),
-                        settings.keepsException(),
                         start.warning(number),
                         seed -> settings.schedule(Retries.seed(template, number, seed), number),
                         shrinking,
@@ -70,7 +69,6 @@ public abstract class ChaosTemplate implements FaultTemplate {
                         new RunningStorm())));
         shrinking.shrink(rerun -> junit.accept(new ChaosRun(
                 rerun.name(),
-                settings.keepsException(),
                 Optional.empty(),
                 seed -> rerun.schedule(),
                 rerun,
