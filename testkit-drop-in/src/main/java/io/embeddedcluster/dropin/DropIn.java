@@ -6,7 +6,7 @@ import io.embeddedcluster.world.World;
 
 /**
  * The handles of the servers that stand in for the containers and the {@code @EmbeddedKafka} of a test. A test needs them only to inject faults itself.
- * The faults end with the test.
+ * The faults end with the test, and those of a {@code @BeforeAll} method with its class.
  *
  * <p>Threading: the thread of the test.
  *

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.springframework.context.ApplicationContext;
+import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.jdbc.Sql;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
@@ -98,6 +99,13 @@ abstract class SpringOwner implements ClusterOwner {
                         + annotation.substring(annotation.lastIndexOf('.') + 1) + " on that class)"))
                 .keepApplicationRunning();
         return ClusterBeans.require(context, system());
+    }
+
+    @Override
+    public final boolean runs(ExtensionContext test) {
+        return new TestContextManager(test.getRequiredTestClass())
+                .getTestContext()
+                .hasApplicationContext();
     }
 
     @Override

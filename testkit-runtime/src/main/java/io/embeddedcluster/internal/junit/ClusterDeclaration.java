@@ -289,6 +289,11 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         return running().map(stored -> ofSystem(stored).cluster());
     }
 
+    /** {@return the cluster if a {@link ClusterOwner} has started it, perhaps for another class} */
+    Optional<StoredCluster<?>> runningAtOwner() {
+        return otherOwner().filter(owner -> owner.runs(usedBy)).map(owner -> stored());
+    }
+
     private Optional<StoredCluster<?>> running() {
         if (system.otherOwner(usedBy).isPresent()) {
             return Optional.ofNullable(store(usedBy).get(Given.class, Given.class))

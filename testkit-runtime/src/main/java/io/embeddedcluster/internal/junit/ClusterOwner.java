@@ -30,6 +30,9 @@ public interface ClusterOwner {
     /** {@return the cluster of a test or class for which {@link #owns} is true; starts the cluster if it does not run yet} */
     StoredCluster<?> cluster(ExtensionContext test);
 
+    /** {@return whether the clusters of this test or class run already} */
+    boolean runs(ExtensionContext test);
+
     /** {@return the links that the owner keeps beside the clusters of this test} */
     List<RunningCluster> links(ExtensionContext test);
 

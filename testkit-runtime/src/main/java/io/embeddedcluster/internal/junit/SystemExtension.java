@@ -4,12 +4,14 @@ import io.embeddedcluster.world.World;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -69,6 +71,20 @@ public abstract class SystemExtension extends ClusterLifecycle
      */
     protected void checkFields(Class<?> testClass) {
         markedFields.validate(testClass);
+    }
+
+    @Override
+    public void interceptBeforeAllMethod(
+            Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
+            throws Throwable {
+        ParallelTests.runInTurn(method, context);
+    }
+
+    @Override
+    public void interceptAfterAllMethod(
+            Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
+            throws Throwable {
+        ParallelTests.runInTurn(method, context);
     }
 
     @Override

@@ -28,6 +28,7 @@ public final class FaultCalls {
 
     private static final Set<String> TYPES = Set.of(
             "eu.rekawek.toxiproxy.ToxiproxyClient",
+            TESTKIT + "dropin.DropIn",
             TESTKIT + "junit5.PlantedBug",
             TESTKIT + "world.junit.ChaosTest",
             TESTKIT + "world.junit.ExploreTest");

@@ -6,8 +6,11 @@ import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.dropin.internal.spring.PlainEmbeddedKafka;
 import io.embeddedcluster.internal.config.SettingNames;
+import io.embeddedcluster.internal.junit.ClusterDeclaration;
+import io.embeddedcluster.internal.junit.ParallelTests;
 import io.embeddedcluster.internal.junit.StoredResource;
 import io.embeddedcluster.internal.junit.TestWorlds;
+import java.lang.reflect.Method;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -15,7 +18,9 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /** The part of this module that must see each class and each test. JUnit loads this class as a service, before the extensions that a class names. */
@@ -24,8 +29,12 @@ public final class DropInExtension
                 BeforeAllCallback,
                 BeforeEachCallback,
                 AfterEachCallback,
+                InvocationInterceptor,
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler {
+    private static final ExtensionContext.Namespace NAMESPACE =
+            ExtensionContext.Namespace.create(DropInExtension.class);
+
     private final boolean isOn = Settings.isOn();
     private final boolean hasTestcontainers = DropInListener.hasTestcontainers();
     private final boolean hasSpringKafka = Settings.has("org.springframework.kafka.test.context.EmbeddedKafka");
@@ -49,14 +58,47 @@ public final class DropInExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         SettingNames.check();
-        context.getStore(ExtensionContext.Namespace.create(DropInExtension.class))
-                .put(context.getUniqueId(), new StoredResource(Served::requireNoDefect));
+        context.getStore(NAMESPACE).put(context.getUniqueId(), new StoredResource(Served::requireNoDefect));
+        if (isOn) {
+            ParallelTests.mayUseUndeclaredServers(context);
+        }
         dropIgnoredWaits(context);
     }
 
     @Override
+    public void interceptBeforeAllMethod(
+            Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
+            throws Throwable {
+        runForClass(method, context);
+    }
+
+    @Override
+    public void interceptAfterAllMethod(
+            Invocation<Void> method, ReflectiveInvocationContext<Method> which, ExtensionContext context)
+            throws Throwable {
+        runForClass(method, context);
+    }
+
+    /** A container can outlive the class, but the faults of the class must not. */
+    private static void runForClass(Invocation<Void> method, ExtensionContext context) throws Throwable {
+        Runnable endOfFaults = Served.setUpBegins();
+        try {
+            ParallelTests.runInTurn(method, context);
+        } finally {
+            Served.setUpEnds();
+            ClusterDeclaration.outermostClass(context)
+                    .getStore(NAMESPACE)
+                    .put(new Object(), new StoredResource(endOfFaults::run));
+        }
+    }
+
+    @Override
     public void beforeEach(ExtensionContext context) {
-        Served.testBegins(!TestWorlds.declarations(context).isEmpty());
+        boolean declaresCluster = !TestWorlds.declarations(context).isEmpty();
+        if (!declaresCluster) { // Otherwise the extension of the annotation takes one turn for all servers.
+            ParallelTests.awaitTurn(context);
+        }
+        Served.testBegins(declaresCluster);
         dropIgnoredWaits(context);
     }
 

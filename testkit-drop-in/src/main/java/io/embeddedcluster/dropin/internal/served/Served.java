@@ -5,7 +5,9 @@ import io.embeddedcluster.internal.bridge.CollectingRun;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.internal.fault.TestTurn;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
+import io.embeddedcluster.internal.junit.cluster.NodeRecovery;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +41,9 @@ public final class Served {
 
     /** The clusters for which the test of this thread has asked. */
     private static final InheritableThreadLocal<Loans> LOANS = new InheritableThreadLocal<>();
+
+    /** The clusters for which the {@code @BeforeAll} or {@code @AfterAll} method of this thread has asked. */
+    private static final ThreadLocal<Set<RunningCluster>> OF_SET_UP = new ThreadLocal<>();
 
     private static final class Loans {
         private final Map<RunningCluster, StoredCluster<?>> clusters = new LinkedHashMap<>();
@@ -168,6 +174,8 @@ public final class Served {
     }
 
     private static RunningCluster lend(RunningCluster cluster) {
+        TestTurn.beforeFault(TestTurn.UNDECLARED_SERVERS, "a fault through DropIn");
+        Optional.ofNullable(OF_SET_UP.get()).ifPresent(clusters -> clusters.add(cluster));
         Optional.ofNullable(LOANS.get())
                 .ifPresent(loans -> loans.clusters.computeIfAbsent(cluster, first -> {
                     loans.keepDatabases();
@@ -176,6 +184,20 @@ public final class Served {
                     return stored;
                 }));
         return cluster;
+    }
+
+    /** A method of a whole class begins on this thread. Returns a function that ends its faults, and brings back its nodes. */
+    public static Runnable setUpBegins() {
+        Set<RunningCluster> clusters = new LinkedHashSet<>();
+        OF_SET_UP.set(clusters);
+        return () -> clusters.stream()
+                .filter(cluster -> !ClusterParts.of(cluster).engine().isClosed())
+                .forEach(cluster -> new NodeRecovery(cluster).recover());
+    }
+
+    /** The method of {@link #setUpBegins} has ended. */
+    public static void setUpEnds() {
+        OF_SET_UP.remove();
     }
 
     /**
