@@ -1,12 +1,6 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.fault.ClusterNode;
 
-/** A handle to one broker. */
-public final class Broker extends Node {
-
-    Broker(KafkaEngine engine, NodeControl control) {
-        super(engine, control);
-    }
-}
+/** A handle to one broker. Only the testkit implements this interface. */
+public interface Broker extends ClusterNode {}

@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -17,7 +18,7 @@ final class Checks {
         try {
             engine.close();
         } catch (IllegalStateException e) {
-            throw new TestkitException(String.valueOf(e.getMessage()), e);
+            throw new ClusterStateException(String.valueOf(e.getMessage()), e);
         }
         engine.effects().unusedChecks().requireNone();
     }
@@ -28,7 +29,7 @@ final class Checks {
         try {
             result = ClusterParts.of(cluster).active().check(engine::check);
         } catch (EngineException e) {
-            throw new TestkitException(e.getMessage() + "\n" + cluster.describe(), e);
+            throw new ClusterStateException(e.getMessage() + "\n" + cluster.describe(), e);
         }
         if (!result.isValid()) {
             throw new CheckFailedError(result, ClusterDescription.story(cluster, result));

@@ -1,5 +1,10 @@
 package io.embeddedcluster;
 
+import java.util.Optional;
+import java.util.Map;
+import io.embeddedcluster.world.TrustedCertificate;
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.Faults;
@@ -66,7 +71,7 @@ public final class Cluster implements RunningCluster {
      */
     public String bootstrapServers() {
         KafkaFaults.requireBrokers(engine);
-        return String.join(",", brokers().stream().map(Node::address).toList());
+        return String.join(",", brokers().stream().map(ClusterNode::address).toList());
     }
 
     /**
@@ -119,21 +124,26 @@ public final class Cluster implements RunningCluster {
         return BrokerListener.of(engine, protocol);
     }
 
-    /** {@return whether the quorum nodes accept TLS; if so, there is a {@link #trustStore()}} */
-    public boolean takesTls() {
-        return engine.quorumTakesTls();
+    /** {@return the certificate that clients must trust; empty if no node uses TLS} */
+    public Optional<TrustedCertificate> trustedCertificate() {
+        return engine.trustedCertificate();
     }
 
-    /** {@return the certificate that clients must trust to use TLS} Throws an {@link IllegalStateException} if no node takes TLS. */
-    public TrustStore trustStore() {
-        return TrustStore.of(engine);
+    /**
+     * Returns the settings with which a ZooKeeper client uses TLS: properties of its {@code ZKClientConfig}, or system properties. The
+     * client needs Netty on its class path.
+     *
+     * @return no settings if the quorum nodes accept no TLS
+     */
+    public Map<String, String> zooKeeperProperties() {
+        return engine.zooKeeperSettings();
     }
 
     /**
      * Returns Kafka's cluster id.
      *
      * @throws IllegalStateException if the cluster has no brokers
-     * @throws TestkitException if no broker answers
+     * @throws ClusterStateException if no broker answers
      */
     public String clusterId() {
         KafkaFaults.requireBrokers(engine);
@@ -150,10 +160,10 @@ public final class Cluster implements RunningCluster {
         return engine.seed();
     }
 
-    /** {@return all brokers, and then all quorum nodes} */
+    /** {@return all brokers, then all quorum nodes, then the schema registry if there is one} */
     @Override
-    public List<Node> nodes() {
-        return Stream.concat(brokers().stream(), quorum().stream()).toList();
+    public List<ClusterNode> nodes() {
+        return nodes.all();
     }
 
     /** {@return the schema registry} Throws an {@link IllegalStateException} if this cluster has no schema registry. */
@@ -171,7 +181,7 @@ public final class Cluster implements RunningCluster {
      * no partitions until an administrator moves a partition there or creates a topic.
      *
      * @throws IllegalStateException if the cluster has no brokers, has 32 brokers, or is closed
-     * @throws TestkitException if the broker was not registered in time
+     * @throws ClusterStateException if the broker was not registered in time
      */
     public Broker addBroker() {
         KafkaFaults.requireBrokers(engine);
@@ -196,7 +206,7 @@ public final class Cluster implements RunningCluster {
      * can start again only with an empty disk.
      *
      * @throws IllegalStateException if the ensemble is one standalone node, or the cluster is closed
-     * @throws TestkitException if the node did not serve in time
+     * @throws ClusterStateException if the node did not serve in time
      */
     public QuorumNode addQuorumNode() {
         engine.requireOpen(KafkaCapability.ADD_QUORUM_NODE, "a new quorum node");
@@ -211,7 +221,7 @@ public final class Cluster implements RunningCluster {
     /**
      * Returns the current leader of a partition, as the metadata of the cluster names it.
      *
-     * @throws TestkitException if the partition has no leader
+     * @throws ClusterStateException if the partition has no leader
      * @throws IllegalArgumentException if there is no such topic or partition
      */
     public Broker leaderOf(String topic, int partition) {
@@ -222,7 +232,7 @@ public final class Cluster implements RunningCluster {
      * Returns the current controller.
      *
      * @throws IllegalStateException if the cluster has no brokers
-     * @throws TestkitException if there is no controller
+     * @throws ClusterStateException if there is no controller
      */
     public Broker controller() {
         KafkaFaults.requireBrokers(engine);
@@ -233,7 +243,7 @@ public final class Cluster implements RunningCluster {
      * Returns the current leader of the ensemble.
      *
      * @throws IllegalStateException if the quorum is outside of this cluster
-     * @throws TestkitException if there is no leader
+     * @throws ClusterStateException if there is no leader
      */
     public QuorumNode quorumLeader() {
         return nodes.quorumLeader();
@@ -279,8 +289,8 @@ public final class Cluster implements RunningCluster {
         return engine.ensemble().znodes().orElse("");
     }
 
-    TestkitException failure(String message) {
-        return new TestkitException(message + "\n" + describe());
+    ClusterStateException failure(String message) {
+        return new ClusterStateException(message + "\n" + describe());
     }
 
     /**
@@ -288,7 +298,7 @@ public final class Cluster implements RunningCluster {
      *
      * @throws IllegalStateException if the cluster has no brokers, or is closed
      * @throws IllegalArgumentException if the cluster refuses the topic
-     * @throws TestkitException if the topic was not created in time
+     * @throws ClusterStateException if the topic was not created in time
      */
     public TopicView createTopic(TopicSpec spec) {
         new TopicChanges(this, engine).create(spec);
@@ -300,7 +310,7 @@ public final class Cluster implements RunningCluster {
      *
      * @throws IllegalStateException if the cluster has no brokers, or is closed
      * @throws IllegalArgumentException if there is no such topic, or the cluster refuses to delete it
-     * @throws TestkitException if the topic was not deleted in time
+     * @throws ClusterStateException if the topic was not deleted in time
      */
     public void deleteTopic(String name) {
         new TopicChanges(this, engine).delete(name);
@@ -311,7 +321,7 @@ public final class Cluster implements RunningCluster {
      *
      * @throws IllegalStateException if the cluster has no brokers
      * @throws IllegalArgumentException if there is no such topic
-     * @throws TestkitException if no broker answers
+     * @throws ClusterStateException if no broker answers
      */
     public TopicView topic(String name) {
         return topics.one(name);
@@ -327,12 +337,12 @@ public final class Cluster implements RunningCluster {
         return topics.all();
     }
 
-    /** {@return the current state of a group of consumers} Throws a {@link TestkitException} if no broker coordinates such a group now. */
+    /** {@return the current state of a group of consumers} Throws a {@link ClusterStateException} if no broker coordinates such a group now. */
     public GroupView group(String id) {
         return groups.one(id);
     }
 
-    /** {@return the current state of a share group} Throws a {@link TestkitException} if no broker coordinates such a group now. */
+    /** {@return the current state of a share group} Throws a {@link ClusterStateException} if no broker coordinates such a group now. */
     public ShareGroupView shareGroup(String id) {
         return groups.oneShared(id);
     }
@@ -350,7 +360,7 @@ public final class Cluster implements RunningCluster {
     /**
      * Returns the broker that coordinates a group now, even if the group does not exist.
      *
-     * @throws TestkitException if the group has no coordinator now, because no client has used a group yet or because the coordinator is
+     * @throws ClusterStateException if the group has no coordinator now, because no client has used a group yet or because the coordinator is
      *     changing
      */
     public Broker coordinatorOf(String groupId) {
@@ -366,7 +376,7 @@ public final class Cluster implements RunningCluster {
     /**
      * Returns the current transaction of a transactional id, or the last one if it has ended.
      *
-     * @throws TestkitException if no producer had the id, or no broker coordinates it now
+     * @throws ClusterStateException if no producer had the id, or no broker coordinates it now
      */
     public TransactionView transaction(String id) {
         return transactions.one(id);
@@ -379,7 +389,7 @@ public final class Cluster implements RunningCluster {
     /**
      * Returns the broker that coordinates the transactions of an id now, even if no producer has the id.
      *
-     * @throws TestkitException if the id has no coordinator now, because no client has used a transaction yet or because the coordinator is
+     * @throws ClusterStateException if the id has no coordinator now, because no client has used a transaction yet or because the coordinator is
      *     changing
      */
     public Broker transactionCoordinatorOf(String transactionalId) {
@@ -400,7 +410,7 @@ public final class Cluster implements RunningCluster {
      * records are committed (KIP-207). A new leader does not know this while fewer than {@code min.insync.replicas} are in sync.
      *
      * @throws IllegalArgumentException if there is no such topic
-     * @throws TestkitException if a partition had no such leader, or no such marker, in time
+     * @throws ClusterStateException if a partition had no such leader, or no such marker, in time
      */
     public List<CommittedRecord> records(String topic) {
         return new CommittedRecords(topics, await(), topic).visible();
@@ -443,7 +453,7 @@ public final class Cluster implements RunningCluster {
      * @return the result, without anomalies
      * @throws CheckFailedError if a promise was broken; the message says what led to it
      * @throws IllegalStateException if the cluster is closed, or if no client has written a record or used ZooKeeper
-     * @throws TestkitException if the check cannot ask a node that it needs: no broker answers, a partition has no running leader, or no
+     * @throws ClusterStateException if the check cannot ask a node that it needs: no broker answers, a partition has no running leader, or no
      *     quorum node of a cluster without brokers answers
      */
     @Override
@@ -485,7 +495,7 @@ public final class Cluster implements RunningCluster {
      * Ends every node at once, and frees every port, thread and buffer. A second call does nothing. An interrupt does not stop it, and the
      * thread stays interrupted.
      *
-     * @throws TestkitException if an exception in a node was a defect of the testkit
+     * @throws ClusterStateException if an exception in a node was a defect of the testkit
      * @throws AssertionError if a fault has never fired, or if the test has called {@link io.embeddedcluster.world.Effects#check} and none of the returned checks
      */
     @Override

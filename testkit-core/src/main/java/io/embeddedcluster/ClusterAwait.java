@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -98,7 +99,7 @@ public final class ClusterAwait implements Await {
      * Waits for any condition.
      *
      * @param what the condition in words, for example {@code "all orders are shipped"}
-     * @throws TestkitException if the condition did not become true in time, the cluster was closed, or this thread was interrupted; the
+     * @throws ClusterStateException if the condition did not become true in time, the cluster was closed, or this thread was interrupted; the
      *     thread then stays interrupted
      */
     @Override
@@ -117,16 +118,16 @@ public final class ClusterAwait implements Await {
         try {
             isTrue = Polling.await(what, timeout, () -> {
                 if (cluster.isClosed()) {
-                    throw new TestkitException("waited until " + what + ", but the cluster was closed");
+                    throw new ClusterStateException("waited until " + what + ", but the cluster was closed");
                 }
                 return condition.getAsBoolean();
             });
         } catch (EngineException e) {
-            throw new TestkitException(e.getMessage() + "\n" + cluster.describe(), e);
+            throw new ClusterStateException(e.getMessage() + "\n" + cluster.describe(), e);
         }
         if (!isTrue) {
             String shown = state.get();
-            throw new TestkitException(
+            throw new ClusterStateException(
                     "waited " + DurationText.of(timeout) + " until " + what + ", in vain\n" + shown
                             + (shown.isEmpty() ? "" : "\n") + cluster.describe(),
                     new DeadlineException());
@@ -137,7 +138,7 @@ public final class ClusterAwait implements Await {
         try {
             question.run();
             return true;
-        } catch (TestkitException notYet) {
+        } catch (ClusterStateException notYet) {
             return false;
         }
     }

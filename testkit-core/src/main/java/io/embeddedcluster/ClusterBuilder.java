@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
@@ -317,7 +318,7 @@ public final class ClusterBuilder {
      *
      * @throws IllegalArgumentException if a value is not allowed; in this case, nothing has been started. The message names the value and
      *     what is allowed
-     * @throws TestkitException if the cluster did not start in time
+     * @throws ClusterStateException if the cluster did not start in time
      */
     public Cluster start() {
         ClusterPlan plan = new ClusterPlan(
@@ -347,7 +348,7 @@ public final class ClusterBuilder {
             }
             return RunningClusters.add(cluster);
         } catch (IllegalStateException e) {
-            throw new TestkitException(String.valueOf(e.getMessage()), e);
+            throw new ClusterStateException(String.valueOf(e.getMessage()), e);
         }
     }
 }

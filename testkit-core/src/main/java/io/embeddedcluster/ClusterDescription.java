@@ -42,7 +42,7 @@ final class ClusterDescription {
     }
 
     static String line(Cluster cluster) {
-        String nodes = ClusterParts.of(cluster).nodes().stream()
+        String nodes = cluster.nodes().stream()
                 .map(node -> node.name() + " " + node.address() + (state(node).equals(UP) ? "" : " " + state(node)))
                 .collect(Collectors.joining(", "));
         return "cluster (seed " + cluster.seed() + (cluster.isClosed() ? ", closed" : "") + "): " + nodes;
@@ -70,7 +70,7 @@ final class ClusterDescription {
         for (Broker broker : cluster.brokers()) {
             text.append(line(broker, can(engine, KafkaCapability.METADATA) ? role(broker, metadata) : ""));
         }
-        ClusterParts.of(cluster).nodes().stream()
+        cluster.nodes().stream()
                 .filter(SchemaRegistry.class::isInstance)
                 .forEach(registry -> text.append(line(registry, "")));
         List<String> partitions = metadata.topics().values().stream()

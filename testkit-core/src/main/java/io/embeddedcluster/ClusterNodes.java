@@ -1,5 +1,7 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.internal.fault.NodeHandle;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -35,13 +37,13 @@ final class ClusterNodes implements KafkaNodes {
     }
 
     private Broker add(NodeControl control) {
-        Broker broker = new Broker(engine, control);
+        Broker broker = new BrokerHandle(engine, control);
         brokers.add(broker);
         return broker;
     }
 
     private QuorumNode add(QuorumNodeControl control) {
-        QuorumNode node = new QuorumNode(engine, control);
+        QuorumNode node = new QuorumNodeHandle(engine, control);
         quorum.add(node);
         return node;
     }
@@ -58,7 +60,7 @@ final class ClusterNodes implements KafkaNodes {
 
     @Override
     public Optional<SchemaRegistry> registry() {
-        return engine.registry().map(registry -> new SchemaRegistry(engine, registry));
+        return engine.registry().map(registry -> new RegistryHandle(engine, registry));
     }
 
     SchemaRegistry requireRegistry() {
@@ -71,7 +73,7 @@ final class ClusterNodes implements KafkaNodes {
      * Returns the current leader of the ensemble.
      *
      * @throws IllegalStateException if the quorum is outside of this cluster
-     * @throws TestkitException if there is no leader
+     * @throws ClusterStateException if there is no leader
      */
     QuorumNode quorumLeader() {
         requireQuorumRoles();
@@ -104,15 +106,6 @@ final class ClusterNodes implements KafkaNodes {
         cluster.await().until(what, condition);
     }
 
-    @Override
-    public boolean await(String what, Duration limit, BooleanSupplier condition) {
-        try {
-            return Polling.await(what, limit, condition);
-        } catch (EngineException interrupted) {
-            throw new TestkitException(String.valueOf(interrupted.getMessage()), interrupted);
-        }
-    }
-
     /** Starts quorum nodes before brokers, because brokers are their clients. Then waits until the brokers are registered and in sync. */
     @Override
     public void restart(List<? extends ClusterNode> absent) {
@@ -120,7 +113,7 @@ final class ClusterNodes implements KafkaNodes {
                 cluster.brokers().stream().filter(absent::contains).toList();
         Stream.concat(cluster.quorum().stream().filter(absent::contains), started.stream())
                 .filter(node -> !node.isRunning())
-                .forEach(Node::start);
+                .forEach(ClusterNode::start);
         registry().filter(absent::contains).filter(node -> !node.isRunning()).ifPresent(ClusterNode::start);
         started.forEach(cluster.await()::registered);
         if (!started.isEmpty()) {
@@ -144,12 +137,12 @@ final class ClusterNodes implements KafkaNodes {
                 : partition.leader().isEmpty() || partition.isr().containsAll(running);
     }
 
-    /** @throws TestkitException if the broker does not serve in time */
+    /** @throws ClusterStateException if the broker does not serve in time */
     synchronized Broker addBroker(Supplier<String> description) {
         return add(started(engine::addBroker, description));
     }
 
-    /** @throws TestkitException if the node does not serve in time */
+    /** @throws ClusterStateException if the node does not serve in time */
     synchronized QuorumNode addQuorumNode(Supplier<String> description) {
         return add(started(engine::addQuorumNode, description));
     }
@@ -158,17 +151,17 @@ final class ClusterNodes implements KafkaNodes {
         try {
             return start.get();
         } catch (EngineException e) {
-            throw new TestkitException(e.getMessage() + "\n" + description.get(), e);
+            throw new ClusterStateException(e.getMessage() + "\n" + description.get(), e);
         }
     }
 
     /** @throws IllegalArgumentException if no node has this id */
-    static <T extends Node> T one(String kind, List<T> all, int id) {
+    static <T extends ClusterNode> T one(String kind, List<T> all, int id) {
         return all.stream()
                 .filter(node -> node.id() == id)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(kind + ": " + id + " (expected: "
-                        + ids(all.stream().map(Node::id).toList()) + ")"));
+                        + ids(all.stream().map(ClusterNode::id).toList()) + ")"));
     }
 
     private static String ids(List<Integer> ids) {
@@ -178,5 +171,12 @@ final class ClusterNodes implements KafkaNodes {
         int first = ids.get(0);
         int last = ids.get(ids.size() - 1);
         return last - first == ids.size() - 1 ? first + " to " + last : "one of " + ids;
+    }
+
+    private static final class BrokerHandle extends NodeHandle implements Broker {
+
+        BrokerHandle(KafkaEngine engine, NodeControl control) {
+            super(engine, control);
+        }
     }
 }

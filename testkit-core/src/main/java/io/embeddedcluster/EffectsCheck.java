@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * effect each. With {@link #namedBy}, all records with one name count as one. Records of aborted transactions must have no effect. A record that
  * was acknowledged and then lost or deleted must have its effect, unless compaction has replaced it.
  *
- * <p>Each check throws a {@link CheckFailedError} that names the record and the reason. It throws a {@link TestkitException} if the result is
+ * <p>Each check throws a {@link CheckFailedError} that names the record and the reason. It throws a {@link ClusterStateException} if the result is
  * unknown, for example because an effect has no record, a partition has no leader, or the check has nothing to compare. It throws an {@link IllegalArgumentException} for a
  * topic that does not exist.
  *
@@ -139,7 +140,7 @@ public final class EffectsCheck<T> {
                     .check(() -> FindingsResult.ofEffects(
                             log.count(list) + " effects " + list + " for " + causes, log.check(list, check)));
         } catch (EngineException | NothingComparedException e) {
-            throw new TestkitException(String.valueOf(e.getMessage()), e);
+            throw new ClusterStateException(String.valueOf(e.getMessage()), e);
         }
     }
 }

@@ -1,10 +1,11 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.function.Predicate;
 
 /**
  * Waits for a state of one group of consumers. {@link ClusterAwait#group} makes it, and sets the deadline. After the deadline, each method
- * throws a {@link TestkitException} that shows the last state of the group. Threading: any thread.
+ * throws a {@link ClusterStateException} that shows the last state of the group. Threading: any thread.
  */
 public final class GroupAwait {
 

@@ -1,15 +1,11 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.engine.kafka.Registry;
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * A handle to the schema registry of a cluster, which has Confluent's REST API and keeps its schemas in the topic {@code _schemas}.
- *
- * <p>It is a node for all faults, but {@link Cluster#nodes} lists only brokers and quorum nodes.
  *
  * <p>The calls of this handle are no requests of clients: they need no login, and no fault on requests disturbs them. They wait up to 30 seconds.
  *
@@ -17,11 +13,13 @@ import java.util.function.Supplier;
  * int id = cluster.schemaRegistry().register("orders-value", Files.readString(Path.of("order.avsc")));
  * cluster.schemaRegistry().kill();
  * }</pre>
+ *
+ * <p>Only the testkit implements this interface.
  */
-public final class SchemaRegistry extends KafkaNode {
+public interface SchemaRegistry extends ClusterNode {
 
     /** The language of a schema. */
-    public enum SchemaType {
+    enum SchemaType {
         /** Apache Avro. */
         AVRO,
         /** Protocol Buffers, as the text of a {@code .proto} file, or as a {@code FileDescriptorProto} in Base64. */
@@ -30,32 +28,19 @@ public final class SchemaRegistry extends KafkaNode {
         JSON
     }
 
-    private final Registry registry;
-
-    SchemaRegistry(KafkaEngine engine, Registry registry) {
-        super(engine, registry.node());
-        this.registry = registry;
-    }
-
     /** {@return the value for the {@code schema.registry.url} of a client, also while the registry is down} */
-    public String url() {
-        return "http://" + address();
-    }
+    String url();
 
     /**
      * Returns the sorted names of the subjects, without the deleted subjects.
      *
      * @throws IllegalStateException if the registry is down or paused
-     * @throws TestkitException if the registry cannot read its topic
+     * @throws ClusterStateException if the registry cannot read its topic
      */
-    public List<String> subjects() {
-        return ask(registry::subjects);
-    }
+    List<String> subjects();
 
     /** As {@link #register(String, SchemaType, String)}, for an Avro schema. */
-    public int register(String subject, String schema) {
-        return register(subject, SchemaType.AVRO, schema);
-    }
+    int register(String subject, String schema);
 
     /**
      * Adds a schema to a subject as its next version, unless the subject has this schema already.
@@ -63,17 +48,7 @@ public final class SchemaRegistry extends KafkaNode {
      * @return the id of the schema
      * @throws IllegalArgumentException if the registry refuses the schema, because it is invalid or incompatible
      * @throws IllegalStateException if the registry is down or paused
-     * @throws TestkitException if the registry cannot write to its topic
+     * @throws ClusterStateException if the registry cannot write to its topic
      */
-    public int register(String subject, SchemaType type, String schema) {
-        return ask(() -> registry.register(subject, type.name(), schema));
-    }
-
-    private static <T> T ask(Supplier<T> question) {
-        try {
-            return question.get();
-        } catch (EngineException e) {
-            throw new TestkitException(String.valueOf(e.getMessage()), e);
-        }
-    }
+    int register(String subject, SchemaType type, String schema);
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
@@ -101,7 +102,7 @@ public final class Session {
      * the session and no serving quorum node has it any more.
      *
      * @throws IllegalStateException if the session has ended already
-     * @throws TestkitException if the session has not ended within 30 seconds, because the ensemble has no leader
+     * @throws ClusterStateException if the session has not ended within 30 seconds, because the ensemble has no leader
      * @throws UnsupportedOperationException if the cluster's engine cannot end sessions; the message names the capability
      */
     public void expire() {
@@ -151,7 +152,7 @@ public final class Session {
      *
      * @throws IllegalStateException if the session has ended, or the quorum node is down
      * @throws IllegalArgumentException if the quorum node does not belong to this cluster
-     * @throws TestkitException if the client has not connected there within 30 seconds
+     * @throws ClusterStateException if the client has not connected there within 30 seconds
      * @throws UnsupportedOperationException if the cluster's engine cannot move sessions; the message names the capability
      */
     public void moveTo(QuorumNode target) {

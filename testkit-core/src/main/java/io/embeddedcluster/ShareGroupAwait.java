@@ -1,12 +1,13 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.function.Predicate;
 
 /**
  * Waits for a state of one share group. {@link ClusterAwait#shareGroup} makes it, and sets the deadline. After the deadline, each method
- * throws a {@link TestkitException} that shows the last state of the group. Threading: any thread.
+ * throws a {@link ClusterStateException} that shows the last state of the group. Threading: any thread.
  */
 public final class ShareGroupAwait {
     private final ClusterAwait await;

@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
@@ -32,7 +33,7 @@ final class TopicChanges {
         try {
             change.run();
         } catch (IllegalStateException e) {
-            throw new TestkitException(e.getMessage() + "\n" + cluster.describe(), e);
+            throw new ClusterStateException(e.getMessage() + "\n" + cluster.describe(), e);
         }
     }
 }

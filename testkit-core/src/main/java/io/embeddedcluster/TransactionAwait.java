@@ -1,10 +1,11 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.function.Predicate;
 
 /**
  * Waits for a state of the transaction of one transactional id. {@link ClusterAwait#transaction} makes it, and sets the deadline. After the
- * deadline, each method throws a {@link TestkitException} that shows the last state of the transaction. Threading: any thread.
+ * deadline, each method throws a {@link ClusterStateException} that shows the last state of the transaction. Threading: any thread.
  */
 public final class TransactionAwait {
 

@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.history.JournalEntry;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +105,7 @@ class AwaitTest {
                 () -> soon.leaderOf("ordres", 0).exists(),
                 () -> soon.leaderOf("ordres", 0).isNone())) {
             assertThatThrownBy(wait)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining(", in vain\nthere is no topic ordres (expected: one of [")
                     .hasMessageContaining("orders]");
         }

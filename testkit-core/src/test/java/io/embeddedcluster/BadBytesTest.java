@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fixture.KeyedLoad;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class BadBytesTest {
         sendAndAwaitTheEnd(cluster.quorumNode(1), nonsense.toQuorumNode(), "client-closed", nonsense.reason());
     }
 
-    private void sendAndAwaitTheEnd(Node node, ByteBuffer bytes, String kind, String reason) throws Exception {
+    private void sendAndAwaitTheEnd(ClusterNode node, ByteBuffer bytes, String kind, String reason) throws Exception {
         try (Socket socket = connectTo(node)) {
             String peer = "peer=client 127.0.0.1:" + socket.getLocalPort() + " ";
             socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
@@ -130,7 +131,7 @@ class BadBytesTest {
         assertThat(session.events()).extracting(event -> event.getState()).containsOnly(KeeperState.SyncConnected);
     }
 
-    private static Socket connectTo(Node node) throws IOException {
+    private static Socket connectTo(ClusterNode node) throws IOException {
         String address = node.address();
         int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
         return new Socket(InetAddress.getLoopbackAddress(), port);

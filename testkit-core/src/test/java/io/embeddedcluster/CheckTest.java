@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,7 +24,7 @@ class CheckTest {
             cluster.broker(1).pause();
 
             assertThatThrownBy(cluster::check)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageStartingWith("cannot check: no broker answers");
         }
     }
@@ -50,9 +52,9 @@ class CheckTest {
             cluster.broker(1).start();
 
             assertThatThrownBy(cluster::check)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageStartingWith("cannot check: no broker answers that has read the metadata");
-            assertThatThrownBy(() -> cluster.topic("orders")).isInstanceOf(TestkitException.class);
+            assertThatThrownBy(() -> cluster.topic("orders")).isInstanceOf(ClusterStateException.class);
         }
     }
 
@@ -75,7 +77,7 @@ class CheckTest {
             List<Broker> others = cluster.brokers().stream()
                     .filter(broker -> !broker.equals(first))
                     .toList();
-            others.forEach(Node::kill);
+            others.forEach(ClusterNode::kill);
             // Otherwise the controller could elect a dead broker that is still in the ISR.
             cluster.await()
                     .topic("orders")

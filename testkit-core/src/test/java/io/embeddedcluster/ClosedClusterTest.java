@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class ClosedClusterTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("the cluster is closed");
         assertThatThrownBy(() -> cluster.await().registered(cluster.broker(1)))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("but the cluster was closed");
     }
 

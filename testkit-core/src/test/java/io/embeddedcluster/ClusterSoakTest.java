@@ -3,6 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.JvmHoldings;
 import io.embeddedcluster.fixture.KeyedLoad;
@@ -128,9 +130,9 @@ class ClusterSoakTest {
     }
 
     private static void disturb(Cluster cluster, Random random) {
-        List<? extends Node> nodes =
+        List<? extends ClusterNode> nodes =
                 cluster.quorum().size() > 1 && random.nextInt(3) == 0 ? cluster.quorum() : cluster.brokers();
-        Node node = nodes.get(random.nextInt(nodes.size()));
+        ClusterNode node = nodes.get(random.nextInt(nodes.size()));
         switch (random.nextInt(5)) {
             case 0 -> {
                 perhapsInterrupted(random, node::kill);
@@ -165,7 +167,7 @@ class ClusterSoakTest {
         }
         try {
             action.run();
-        } catch (TestkitException e) {
+        } catch (ClusterStateException e) {
             if (!isInterrupted || !e.getMessage().startsWith("interrupted")) {
                 throw e;
             }

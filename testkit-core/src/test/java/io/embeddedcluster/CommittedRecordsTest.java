@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
@@ -147,7 +148,7 @@ class CommittedRecordsTest {
         CommittedRecords soon =
                 new CommittedRecords(cluster.topicViews(), cluster.await().atMost(Duration.ofMillis(1)), "single");
         assertThatThrownBy(soon::visible)
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageStartingWith(
                         "waited 0.001 s until each partition of topic single has a leader that runs and knows"
                                 + " all that is committed, in vain\n")

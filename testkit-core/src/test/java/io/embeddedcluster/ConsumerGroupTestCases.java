@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -203,14 +204,14 @@ abstract class ConsumerGroupTestCases {
                         .atMost(Duration.ofMillis(200))
                         .group("viewers")
                         .isStable())
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("until group viewers is stable, in vain\ngroup viewers: GroupView[id=viewers")
                 .hasMessageContaining("state=Empty");
         assertThatThrownBy(() -> cluster.await()
                         .atMost(Duration.ofMillis(1))
                         .group("viewer")
                         .isStable())
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining(
                         "in vain\nthere is no group viewer that a broker coordinates now (expected: one of [")
                 .hasMessageContaining("viewers");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ class DamagedDiskTest {
             assertThat(read(consumer, 1)).containsExactly("c");
             assertThatThrownBy(cluster::check).hasMessageContaining("damaged-log");
             assertThatThrownBy(() -> cluster.records("orders"))
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining("a batch at offset 1 whose checksum is wrong");
         }
     }
@@ -161,7 +162,7 @@ class DamagedDiskTest {
                 return !broker.isRunning();
             });
             assertThatThrownBy(broker::start)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining("reads of broker-1 fail");
             assertThat(unreadable.timesFired()).isGreaterThan(1);
 

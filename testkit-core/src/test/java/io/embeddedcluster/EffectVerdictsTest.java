@@ -4,6 +4,7 @@ import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.AllCommands;
@@ -131,7 +132,7 @@ class EffectVerdictsTest {
         sendOrdersThatRetentionDeletes();
 
         assertThatThrownBy(() -> cluster.effects("shipped").check().atLeastOnce("fleeting"))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("written before the history began");
     }
 
@@ -182,7 +183,7 @@ class EffectVerdictsTest {
         for (int effects = 1; effects <= 2; effects++) {
             paid.add("ann");
             assertThatThrownBy(() -> paid.check().happenedOnceFor("orders"))
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContainingAll("different records have this name", "namedBy");
         }
         assertThat(paid.check()
@@ -199,7 +200,7 @@ class EffectVerdictsTest {
         send("orders", "bob", "10");
         paid.add("10");
 
-        assertThatThrownBy(() -> paid.check().happenedOnceFor("orders")).isInstanceOf(TestkitException.class);
+        assertThatThrownBy(() -> paid.check().happenedOnceFor("orders")).isInstanceOf(ClusterStateException.class);
     }
 
     private Effects<String> effects(String list, String... values) {
@@ -233,7 +234,7 @@ class EffectVerdictsTest {
         assertThatThrownBy(() -> effects("swapped", "ON", "ON", "OFF").check().inOrderPerKey("orders"))
                 .hasMessageStartingWith("reordered-effect");
         assertThatThrownBy(() -> effects("late", "OFF", "ON").check().inOrderPerKey("orders"))
-                .isInstanceOf(TestkitException.class);
+                .isInstanceOf(ClusterStateException.class);
         effects("named", "ON", "OFF")
                 .check()
                 .namedBy(CommittedRecord::valueText)
@@ -252,10 +253,10 @@ class EffectVerdictsTest {
 
         effects("switched", "ON", "OFF", "ON").check().atLeastOnce("orders");
         assertThatThrownBy(() -> effects("switched").check().happenedOnceFor("orders"))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContainingAll("2 equal causes", "namedBy");
         assertThatThrownBy(() -> effects("lost", "ON", "OFF").check().atLeastOnce("orders"))
-                .isInstanceOf(TestkitException.class);
+                .isInstanceOf(ClusterStateException.class);
     }
 
     @Test
@@ -264,7 +265,7 @@ class EffectVerdictsTest {
         send("orders", "ann", "10");
         send("orders", "ann", "10");
 
-        assertThatThrownBy(() -> paid.check().happenedOnceFor("orders")).isInstanceOf(TestkitException.class);
+        assertThatThrownBy(() -> paid.check().happenedOnceFor("orders")).isInstanceOf(ClusterStateException.class);
     }
 
     @Test
@@ -318,10 +319,10 @@ class EffectVerdictsTest {
         assertThatThrownBy(() -> effects("refunded").check().happenedOnceFor(effects("cancelled")))
                 .hasMessageContaining("compared nothing");
         assertThatThrownBy(() -> effects("shipped").check().happenedOnceFor(effects("acepted")))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("the list \"acepted\" is empty");
         assertThatThrownBy(() -> effects("shipped", "a coat").check().happenedOnceFor(effects("taken")))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("the list \"taken\" is empty");
     }
 
@@ -359,7 +360,7 @@ class EffectVerdictsTest {
 
         received.add(Map.of("body", bytes("a coat")));
         assertThatThrownBy(() -> received.check().happenedOnceFor(sent))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("needs a toString()");
     }
 

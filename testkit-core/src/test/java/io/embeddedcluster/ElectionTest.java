@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -127,7 +128,7 @@ class ElectionTest {
             cluster.await().until("another broker is the controller", () -> {
                 try {
                     return !cluster.controller().equals(controller);
-                } catch (TestkitException notYet) {
+                } catch (ClusterStateException notYet) {
                     return false;
                 }
             });

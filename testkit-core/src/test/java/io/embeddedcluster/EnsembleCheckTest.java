@@ -3,6 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fixture.ZooKeeperSession;
@@ -126,13 +128,13 @@ class EnsembleCheckTest {
                 create(session, "/a", CreateMode.PERSISTENT);
             }
             cluster.check();
-            cluster.quorum().forEach(Node::powerLoss);
-            cluster.quorum().forEach(Node::start);
+            cluster.quorum().forEach(ClusterNode::powerLoss);
+            cluster.quorum().forEach(ClusterNode::start);
             cluster.await().quorumLeader();
             cluster.check();
-            cluster.quorum().forEach(Node::kill);
-            cluster.quorum().forEach(Node::wipe);
-            cluster.quorum().forEach(Node::start);
+            cluster.quorum().forEach(ClusterNode::kill);
+            cluster.quorum().forEach(ClusterNode::wipe);
+            cluster.quorum().forEach(ClusterNode::start);
             cluster.await().quorumLeader();
 
             assertThat(anomalies(cluster)).isNotEmpty().allSatisfy(anomaly -> {
@@ -148,7 +150,7 @@ class EnsembleCheckTest {
             cluster.quorumNode(1).kill();
 
             assertThatThrownBy(cluster::check)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageStartingWith("cannot check: no quorum node answers");
         }
     }

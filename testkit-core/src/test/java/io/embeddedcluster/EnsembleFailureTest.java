@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fixture.KeyedLoad;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import java.nio.charset.StandardCharsets;
@@ -79,12 +80,12 @@ class EnsembleFailureTest {
                     .findFirst()
                     .orElseThrow();
             List<QuorumNode> down = List.of(leader, follower);
-            down.forEach(Node::kill);
+            down.forEach(ClusterNode::kill);
 
             assertThatThrownBy(() -> create(session, "/during"))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
 
-            down.forEach(Node::start);
+            down.forEach(ClusterNode::start);
             cluster.await().quorumLeader();
             assertThat(session.exists("/before")).isTrue();
             assertThat(session.exists("/during")).isFalse();
@@ -104,7 +105,7 @@ class EnsembleFailureTest {
             down.remove(cluster.quorumLeader());
             down.add(0, cluster.quorumLeader());
             List<QuorumNode> minority = down.subList(0, size / 2);
-            minority.forEach(Node::kill);
+            minority.forEach(ClusterNode::kill);
             cluster.await().quorumLeader();
             session.retrying(client -> client.setData("/before", text("by the majority"), -1));
 
@@ -112,7 +113,7 @@ class EnsembleFailureTest {
             assertThatThrownBy(() -> create(session, "/during"))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
 
-            minority.forEach(Node::start);
+            minority.forEach(ClusterNode::start);
             cluster.await().quorumLeader();
             assertThat(session.<byte[]>retrying(client -> client.getData("/before", false, null)))
                     .asString()
@@ -128,8 +129,8 @@ class EnsembleFailureTest {
                 create(session, "/written-" + i);
             }
 
-            cluster.quorum().forEach(Node::powerLoss);
-            cluster.quorum().forEach(Node::start);
+            cluster.quorum().forEach(ClusterNode::powerLoss);
+            cluster.quorum().forEach(ClusterNode::start);
 
             cluster.await().quorumLeader();
             for (int i = 0; i < 200; i++) {

@@ -2,6 +2,7 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fixture.OtherJvm;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -47,7 +48,7 @@ class ExhaustedDescriptorsTest {
             }
             try (Cluster cluster = spec.start()) {
                 System.out.println("started too early: " + cluster.bootstrapServers());
-            } catch (TestkitException expected) {
+            } catch (ClusterStateException expected) {
                 System.out.println("refused: " + expected.getMessage());
             }
             for (FileInputStream file : taken) {

@@ -5,6 +5,7 @@ import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
@@ -376,7 +377,7 @@ class HistoryTest {
                             .map(text -> Long.valueOf(text.substring(6))));
 
             assertThatThrownBy(() -> shipped.check().happenedOnceFor("orders"))
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContainingAll(
                             "the result of the check is unknown", "no record of orders has this name", "namedBy");
             assertThatThrownBy(() -> byNumber.happenedOnceFor("orders"))

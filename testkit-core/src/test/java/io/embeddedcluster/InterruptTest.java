@@ -3,6 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import java.time.Duration;
 import java.util.Set;
@@ -41,7 +43,7 @@ class InterruptTest {
         interruptSoon();
 
         assertThatThrownBy(() -> cluster.await().atMost(Duration.ofMinutes(1)).until("pigs fly", () -> false))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageStartingWith("interrupted while waiting until pigs fly\n")
                 .hasMessageContaining("broker-1");
     }
@@ -70,7 +72,7 @@ class InterruptTest {
         interruptSoon();
         try {
             assertThatThrownBy(broker::shutdown)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessage(
                             "interrupted while broker-2 handed over its leaderships; the node has ended nevertheless");
             assertThat(broker.isRunning()).isFalse();
@@ -101,7 +103,7 @@ class InterruptTest {
                         .quorum(0)
                         .quorumConnectString("127.0.0.1:1") // no server listens there, so that the start has to wait
                         .start())
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageStartingWith("interrupted while waiting until ");
     }
 
@@ -109,7 +111,7 @@ class InterruptTest {
     void closeDoesItsWork() {
         Cluster other = closedByTheThread();
 
-        assertThat(other.quorum()).noneMatch(Node::isRunning);
+        assertThat(other.quorum()).noneMatch(ClusterNode::isRunning);
     }
 
     private static Cluster closedByTheThread() {

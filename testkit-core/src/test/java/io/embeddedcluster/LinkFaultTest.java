@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.Faults;
 import java.time.Duration;
@@ -180,7 +181,7 @@ class LinkFaultTest {
         try (Fault cut =
                 cluster.faults().link(cluster.quorum().get(0), controller).cut()) {
             creation = CompletableFuture.runAsync(() -> cluster.createTopic(TopicSpec.of("unheard", 1, 2)));
-            await().ignoreExceptionsInstanceOf(TestkitException.class) // there is no controller for a moment
+            await().ignoreExceptionsInstanceOf(ClusterStateException.class) // there is no controller for a moment
                     .until(() -> cut.timesFired() > 0 && !cluster.controller().equals(controller));
             cluster.await().topic("unheard").matches("is there", topic -> true);
         }

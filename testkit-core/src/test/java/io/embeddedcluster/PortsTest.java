@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.host.live.PortReservation;
 import java.io.IOException;
 import java.net.BindException;
@@ -42,21 +44,21 @@ class PortsTest {
             for (int round = 0; round < ROUNDS; round++) {
                 CyclicBarrier both = new CyclicBarrier(2);
                 CyclicBarrier ended = new CyclicBarrier(2);
-                Callable<Optional<TestkitException>> start = () -> {
+                Callable<Optional<ClusterStateException>> start = () -> {
                     both.await();
                     try (Cluster cluster =
                             Cluster.builder().brokers(1).brokerPortBase(base).start()) {
                         assertThat(cluster.bootstrapServers()).endsWith(":" + (base + 1));
                         ended.await(30, TimeUnit.SECONDS);
                         return Optional.empty();
-                    } catch (TestkitException e) {
+                    } catch (ClusterStateException e) {
                         ended.await(30, TimeUnit.SECONDS);
                         return Optional.of(e);
                     }
                 };
-                Future<Optional<TestkitException>> one = threads.submit(start);
-                Future<Optional<TestkitException>> other = threads.submit(start);
-                List<Optional<TestkitException>> ends = List.of(one.get(), other.get());
+                Future<Optional<ClusterStateException>> one = threads.submit(start);
+                Future<Optional<ClusterStateException>> other = threads.submit(start);
+                List<Optional<ClusterStateException>> ends = List.of(one.get(), other.get());
                 assertThat(ends)
                         .filteredOn(Optional::isPresent)
                         .singleElement()
@@ -75,7 +77,7 @@ class PortsTest {
         ClusterBuilder builder = Cluster.builder().brokerPortBase(base).extraListeners(SecurityProtocol.SASL_PLAINTEXT);
         try (ServerSocket taken = new ServerSocket(base + 101, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(builder::start)
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining("broker-1 cannot take 127.0.0.1:" + taken.getLocalPort());
         }
         for (int round = 0; round < 2; round++) {
@@ -113,7 +115,7 @@ class PortsTest {
             try (ServerSocket other = new ServerSocket()) {
                 other.bind(address(node));
                 assertThatThrownBy(node::start)
-                        .isInstanceOf(TestkitException.class)
+                        .isInstanceOf(ClusterStateException.class)
                         .hasMessageContainingAll(
                                 "quorum-1 cannot listen on " + node.address(), "another program has taken the port");
                 assertThat(node.isRunning()).isFalse();
@@ -179,12 +181,12 @@ class PortsTest {
         }
     }
 
-    private static InetSocketAddress address(Node node) {
+    private static InetSocketAddress address(ClusterNode node) {
         int port = Integer.parseInt(node.address().substring(node.address().indexOf(':') + 1));
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    private static void connectTo(Node node) throws IOException {
+    private static void connectTo(ClusterNode node) throws IOException {
         try (Socket client = new Socket()) {
             client.connect(address(node));
         }

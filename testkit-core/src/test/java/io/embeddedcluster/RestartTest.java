@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.fault.ClusterNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -21,17 +22,17 @@ class RestartTest {
 
     @Test
     void afterAKill() {
-        restart(Node::kill);
+        restart(ClusterNode::kill);
     }
 
     @Test
     void afterALossOfPower() {
-        restart(Node::powerLoss);
+        restart(ClusterNode::powerLoss);
     }
 
     @Test
     void afterAShutdown() {
-        restart(Node::shutdown);
+        restart(ClusterNode::shutdown);
     }
 
     @Test
@@ -77,13 +78,13 @@ class RestartTest {
         cluster.quorumNode(1).kill();
         cluster.close();
 
-        assertThat(cluster.quorum()).noneMatch(Node::isRunning);
+        assertThat(cluster.quorum()).noneMatch(ClusterNode::isRunning);
         assertThatThrownBy(() -> cluster.quorumNode(1).start())
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("quorum-1 is of a cluster that is closed");
     }
 
-    private static void restart(Consumer<Node> end) {
+    private static void restart(Consumer<ClusterNode> end) {
         // close() fails if a node could not listen.
         try (Cluster cluster = Cluster.builder().brokers(0).quorum(1).start()) {
             QuorumNode node = cluster.quorumNode(1);
@@ -98,7 +99,7 @@ class RestartTest {
         }
     }
 
-    private static void connectTo(Node node) throws IOException {
+    private static void connectTo(ClusterNode node) throws IOException {
         int port = Integer.parseInt(node.address().substring(node.address().indexOf(':') + 1));
         new Socket(InetAddress.getLoopbackAddress(), port).close();
     }

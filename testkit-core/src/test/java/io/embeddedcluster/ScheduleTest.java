@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
@@ -114,7 +115,7 @@ class ScheduleTest {
                     }
                     storm.close();
                     assertThat(cluster.faults().active()).as(kind.name()).isEmpty();
-                    assertThat(cluster.brokers()).allMatch(Node::isRunning);
+                    assertThat(cluster.brokers()).allMatch(ClusterNode::isRunning);
                 }
             }
             cluster.check();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.WatchView.Kind;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.ZooKeeperSession;
@@ -57,7 +59,7 @@ class SessionTest {
     @AfterEach
     void end() {
         cluster.faults().heal();
-        cluster.quorum().stream().filter(node -> !node.isRunning()).forEach(Node::start);
+        cluster.quorum().stream().filter(node -> !node.isRunning()).forEach(ClusterNode::start);
         cluster.await().quorumLeader();
         owner.close();
         observer.close();
@@ -160,7 +162,7 @@ class SessionTest {
                 .as("expired by nobody")
                 .failsWithin(Duration.ofMillis(500))
                 .withThrowableOfType(TimeoutException.class);
-        cluster.quorum().forEach(Node::start);
+        cluster.quorum().forEach(ClusterNode::start);
         assertThat(expiry).succeedsWithin(Duration.ofSeconds(20));
         assertThat(session.isOpen()).isFalse();
     }
@@ -169,12 +171,12 @@ class SessionTest {
     void expiryWaitsWhileNoServerKnowsTheSession() throws Exception {
         createEphemeral("/nobody");
         Session session = session();
-        cluster.quorum().forEach(Node::kill);
+        cluster.quorum().forEach(ClusterNode::kill);
 
         CompletableFuture<Void> expiry = CompletableFuture.runAsync(session::expire);
 
         assertThat(expiry).failsWithin(Duration.ofMillis(500)).withThrowableOfType(TimeoutException.class);
-        cluster.quorum().forEach(Node::start);
+        cluster.quorum().forEach(ClusterNode::start);
         assertThat(expiry).succeedsWithin(Duration.ofSeconds(20));
         assertThat(session.isOpen()).isFalse();
     }
@@ -206,12 +208,12 @@ class SessionTest {
         Session session = session();
         // The remaining server may lag, so this ensures that it knows the session.
         session.moveTo(cluster.quorumNode(3));
-        cluster.quorum().subList(0, 2).forEach(Node::kill);
+        cluster.quorum().subList(0, 2).forEach(ClusterNode::kill);
         cluster.await().until("the ensemble has no leader", () -> !hasLeader());
         assertThat(session.isOpen())
                 .as("an ensemble without a majority forgets nobody")
                 .isTrue();
-        cluster.quorum().subList(0, 2).forEach(Node::start);
+        cluster.quorum().subList(0, 2).forEach(ClusterNode::start);
         cluster.await().quorumLeader();
         session.expire();
         awaitState(KeeperState.Expired);
@@ -221,7 +223,7 @@ class SessionTest {
         try {
             cluster.quorumLeader();
             return true;
-        } catch (TestkitException none) {
+        } catch (ClusterStateException none) {
             return false;
         }
     }

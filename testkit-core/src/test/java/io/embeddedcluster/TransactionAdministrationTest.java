@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -194,14 +195,14 @@ class TransactionAdministrationTest {
                             .atMost(java.time.Duration.ofMillis(100))
                             .transaction("seen")
                             .isCompleted())
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining("described-0");
             producer.abortTransaction();
             cluster.await().transaction("seen").isCompleted();
             assertThat(cluster.transaction("seen").partitions()).isEmpty();
         }
         assertThatThrownBy(() -> cluster.transaction("unheard-of"))
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageStartingWith(
                         "there is no transaction unheard-of that a broker coordinates now (expected: one of [")
                 .hasMessageContaining("seen");

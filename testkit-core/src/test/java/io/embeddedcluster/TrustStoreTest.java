@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.fault.CertificateFaults;
 import io.embeddedcluster.fault.Fault;
 import java.io.InputStream;
@@ -55,7 +56,7 @@ class TrustStoreTest {
     void serverSendsItsWholeChainUpToTheCertificateInThePemFile() throws Exception {
         try (SSLSocket socket = connect(trusted());
                 InputStream pem =
-                        Files.newInputStream(Path.of(cluster.trustStore().pemPath()))) {
+                        Files.newInputStream(Path.of(cluster.trustedCertificate().orElseThrow().pemPath()))) {
             Certificate authority = CertificateFactory.getInstance("X.509").generateCertificate(pem);
             assertThat(socket.getSession().getPeerCertificates()).hasSize(2).endsWith(authority);
         }
@@ -88,7 +89,7 @@ class TrustStoreTest {
 
     @Test
     void trustStoreGoesWithItsCluster() {
-        TrustStore trustStore = cluster.trustStore();
+        TrustedCertificate trustStore = cluster.trustedCertificate().orElseThrow();
         List<Path> files = List.of(Path.of(trustStore.path()), Path.of(trustStore.pemPath()));
         assertThat(files).allSatisfy(file -> assertThat(file).exists());
         cluster.close();
@@ -98,15 +99,13 @@ class TrustStoreTest {
     @Test
     void clusterWithoutTlsHasNoTrustStore() {
         try (Cluster plain = Cluster.builder().brokers(0).start()) {
-            assertThat(plain.takesTls()).isFalse();
-            assertThatThrownBy(plain::trustStore)
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("client.portUnification");
+            assertThat(plain.trustedCertificate()).isEmpty();
+            assertThat(plain.zooKeeperProperties()).isEmpty();
         }
     }
 
     private KeyStore trusted() throws Exception {
-        TrustStore trustStore = cluster.trustStore();
+        TrustedCertificate trustStore = cluster.trustedCertificate().orElseThrow();
         KeyStore trusted = KeyStore.getInstance(trustStore.type());
         try (InputStream in = Files.newInputStream(Path.of(trustStore.path()))) {
             trusted.load(in, trustStore.password().toCharArray());

@@ -2,6 +2,7 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ class ZnodeValuesTest {
                                 "znode /jobs/job-#/state", List.of("done"),
                                 "znode /user-1234567890", List.of("")));
             }
-            cluster.quorum().forEach(Node::kill);
+            cluster.quorum().forEach(ClusterNode::kill);
             assertThat(ClusterParts.of(cluster).data().values()).isEmpty();
         }
     }

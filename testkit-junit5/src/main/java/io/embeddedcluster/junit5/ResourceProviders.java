@@ -1,8 +1,8 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.internal.junit.InjectedResource;
@@ -83,7 +83,7 @@ final class ResourceProviders {
         return request -> InjectedResource.lasting(part.apply(request.cluster()));
     }
 
-    private static <T extends Node> T only(String what, List<T> all) {
+    private static <T> T only(String what, List<T> all) {
         if (all.size() != 1) {
             throw new ExtensionConfigurationException(what + ": the cluster has " + all.size()
                     + " (expected: 1; otherwise inject Cluster, and get the node from it)");

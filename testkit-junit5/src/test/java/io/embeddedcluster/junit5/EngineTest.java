@@ -3,10 +3,10 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
 import io.embeddedcluster.support.Promises;
 import io.embeddedcluster.world.Storm;
@@ -60,7 +60,7 @@ class EngineTest {
                 Runs.with(Map.of(LimitedProvider.MISSING_PROGRAM, "Docker"), NeverStartedTestCase.class);
         assertThat(Runs.failures(results))
                 .singleElement()
-                .hasToString(TestkitException.class.getName() + ": there is no Docker");
+                .hasToString(ClusterStateException.class.getName() + ": there is no Docker");
     }
 
     @EmbeddedCluster(engine = LIMITED)

@@ -2,8 +2,8 @@ package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
@@ -77,7 +77,7 @@ class ForeignParametersTest {
             assertThat(mocked).hasToString("mocked");
             assertThat(real.toString()).contains("KafkaAdminClient");
             assertThat(configured.toString()).contains("KafkaAdminClient");
-            assertThat(cluster.nodes()).allMatch(Node::isRunning);
+            assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
         }
     }
 
@@ -102,7 +102,7 @@ class ForeignParametersTest {
         void first(Producer<String, String> mocked, Producer<String, String> real, Cluster cluster) {
             assertThat(mocked).isInstanceOf(MockProducer.class);
             assertThat(real).isInstanceOf(KafkaProducer.class);
-            assertThat(cluster.nodes()).allMatch(Node::isRunning);
+            assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
         }
 
         @ParameterizedTest

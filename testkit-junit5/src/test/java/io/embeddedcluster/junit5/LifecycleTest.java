@@ -3,8 +3,8 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import io.embeddedcluster.fault.Fault;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -60,7 +60,7 @@ class LifecycleTest {
         });
     }
 
-    private static void assertRefusesClients(Node node) {
+    private static void assertRefusesClients(ClusterNode node) {
         String[] address = node.address().split(":", -1);
         assertThatThrownBy(() -> new Socket(address[0], Integer.parseInt(address[1])).close())
                 .isInstanceOf(ConnectException.class);

@@ -23,7 +23,7 @@ public abstract class ForwardingCluster implements RunningCluster {
 
     @Override
     public List<ClusterNode> nodes() {
-        return List.copyOf(cluster.nodes());
+        return cluster.nodes();
     }
 
     @Override

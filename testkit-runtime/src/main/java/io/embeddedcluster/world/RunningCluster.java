@@ -18,7 +18,7 @@ public interface RunningCluster extends AutoCloseable {
     long seed();
 
     /** {@return all nodes, running or not} */
-    List<? extends ClusterNode> nodes();
+    List<ClusterNode> nodes();
 
     /** {@return the faults of this cluster} */
     ClusterFaults faults();

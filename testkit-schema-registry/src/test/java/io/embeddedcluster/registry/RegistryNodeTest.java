@@ -8,11 +8,12 @@ import static io.embeddedcluster.registry.Rest.references;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SchemaRegistry;
 import io.embeddedcluster.SchemaRegistry.SchemaType;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
@@ -42,6 +43,14 @@ class RegistryNodeTest {
 
     private static ClusterBuilder withRegistry() {
         return Cluster.builder().schemaRegistry(true);
+    }
+
+    @Test
+    void registryIsAmongTheNodesOfItsCluster() {
+        try (Cluster cluster = withRegistry().start()) {
+            assertThat(cluster.nodes())
+                    .containsExactly(cluster.broker(1), cluster.quorumNode(1), cluster.schemaRegistry());
+        }
     }
 
     @Test
@@ -118,7 +127,7 @@ class RegistryNodeTest {
             cluster.deleteTopic("_schemas");
 
             assertThatThrownBy(() -> registry.register("bills-value", record("Bill")))
-                    .isInstanceOf(TestkitException.class)
+                    .isInstanceOf(ClusterStateException.class)
                     .hasMessageContaining("50001");
             registry.shutdown();
             registry.start();

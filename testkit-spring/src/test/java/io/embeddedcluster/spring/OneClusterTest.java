@@ -3,8 +3,8 @@ package io.embeddedcluster.spring;
 import static io.embeddedcluster.spring.SpringTest.failuresOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.junit5.ClusterExtension;
 import io.embeddedcluster.junit5.ClusterTemplate;
@@ -141,7 +141,7 @@ class OneClusterTest {
         @DirtiesContext(methodMode = MethodMode.BEFORE_METHOD)
         void runs(Cluster cluster, ApplicationContext application) {
             SEEN.add(cluster);
-            assertThat(cluster.nodes()).allMatch(Node::isRunning);
+            assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
             assertThat(ofInstance).isSameAs(cluster).isSameAs(ofClass).isSameAs(application.getBean(Cluster.class));
             assertThat(cluster.faults().active()).isEmpty();
             cluster.faults().lag(cluster.quorumNode(1), Duration.ofMillis(1)).mayNotFire();
@@ -241,7 +241,7 @@ class OneClusterTest {
     static class ConstructorTestCase {
 
         ConstructorTestCase(Cluster cluster) {
-            assertThat(cluster.nodes()).allMatch(Node::isRunning);
+            assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
         }
 
         @Test

@@ -4,8 +4,8 @@ import static io.embeddedcluster.fault.KafkaRequest.METADATA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import io.embeddedcluster.junit5.ClusterResource;
 import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -71,7 +71,7 @@ class SpringTest {
                 .isEmpty();
         assertThat(SEEN).hasSize(1 + 2);
         assertThat(Set.copyOf(SEEN)).hasSize(1);
-        assertThat(SEEN.get(0).nodes()).allMatch(Node::isRunning);
+        assertThat(SEEN.get(0).nodes()).allMatch(ClusterNode::isRunning);
     }
 
     @SpringBootTest
@@ -85,7 +85,7 @@ class SpringTest {
         void listenerSurvivesItsCoordinator(Cluster cluster) {
             SEEN.add(cluster);
             assertThat(shop.partitionsAtStart()).isEqualTo(3);
-            assertThat(cluster.nodes()).allMatch(Node::isRunning);
+            assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
 
             shop.order("a coat for " + getClass());
             cluster.await().until("the coat is taken", () -> shop.taken().contains("a coat for " + getClass()));
@@ -207,7 +207,7 @@ class SpringTest {
     void clusterEndsWithItsContext() {
         assertThat(failuresOf(DirtyTestCase.class, OtherDirtyTestCase.class)).isEmpty();
         assertThat(SEEN).hasSize(2).doesNotHaveDuplicates();
-        assertThat(SEEN).allSatisfy(cluster -> assertThat(cluster.nodes()).noneMatch(Node::isRunning));
+        assertThat(SEEN).allSatisfy(cluster -> assertThat(cluster.nodes()).noneMatch(ClusterNode::isRunning));
     }
 
     @SpringBootTest
@@ -251,7 +251,7 @@ class SpringTest {
 
         @Override
         public void destroy() {
-            nodesWereUp = SEEN.get(0).nodes().stream().allMatch(Node::isRunning);
+            nodesWereUp = SEEN.get(0).nodes().stream().allMatch(ClusterNode::isRunning);
         }
     }
 
@@ -343,7 +343,7 @@ class SpringTest {
                 .isEmpty();
         assertThat(SEEN)
                 .singleElement()
-                .satisfies(cluster -> assertThat(cluster.nodes()).noneMatch(Node::isRunning));
+                .satisfies(cluster -> assertThat(cluster.nodes()).noneMatch(ClusterNode::isRunning));
     }
 
     @SpringJUnitConfig(Object.class)

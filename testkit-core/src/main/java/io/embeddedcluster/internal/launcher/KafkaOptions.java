@@ -149,7 +149,7 @@ public final class KafkaOptions implements LaunchedSystem {
             }
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
-            lines.add("broker.tls.ca=" + path(cluster.trustStore().pemPath()));
+            lines.add("broker.tls.ca=" + path(cluster.trustedCertificate().orElseThrow().pemPath()));
             if (security.stream()
                     .anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
                 lines.addAll(certificates(cluster));
@@ -189,8 +189,8 @@ public final class KafkaOptions implements LaunchedSystem {
         if (hasBrokers && cluster.supports(EngineCapability.METADATA)) {
             lines.add("cluster.id=" + cluster.clusterId());
         }
-        if (cluster.takesTls()) {
-            lines.add("quorum.tls.ca=" + path(cluster.trustStore().pemPath()));
+        if (!cluster.zooKeeperProperties().isEmpty()) {
+            lines.add("quorum.tls.ca=" + path(cluster.trustedCertificate().orElseThrow().pemPath()));
         }
 
         return lines;

@@ -3,10 +3,10 @@ package io.embeddedcluster.junit5.curator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -70,7 +70,7 @@ class ConnectionStatesTest {
         private void await(Cluster cluster, String what, BooleanSupplier isTold) {
             try {
                 cluster.await().until("Curator has told " + what, isTold);
-            } catch (TestkitException late) {
+            } catch (ClusterStateException late) {
                 throw new AssertionError("Curator has told " + told, late);
             }
         }

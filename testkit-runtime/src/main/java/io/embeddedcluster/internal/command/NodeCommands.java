@@ -36,7 +36,7 @@ final class NodeCommands {
     private String status() {
         StringJoiner status = new StringJoiner(" ");
         world.clusters().stream()
-                .flatMap(cluster -> ClusterParts.of(cluster).nodes().stream())
+                .flatMap(cluster -> cluster.nodes().stream())
                 .forEach(node -> status.add(node.name() + "=" + state(node)));
         status.add("faults=" + world.faults().active().size());
         return status.toString();

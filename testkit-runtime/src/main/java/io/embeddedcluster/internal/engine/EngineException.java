@@ -4,7 +4,7 @@ import io.embeddedcluster.world.ClusterStateException;
 
 /**
  * An engine could not do what a correct call asked for. For example, it took too long, a port is taken, no node answers, or the thread was
- * interrupted. The message gives the reason. The handles of Kafka pass it on as a {@code TestkitException}.
+ * interrupted. The message gives the reason.
  */
 public final class EngineException extends ClusterStateException {
 

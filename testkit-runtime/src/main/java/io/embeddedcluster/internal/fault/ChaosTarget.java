@@ -164,14 +164,9 @@ public class ChaosTarget {
     protected void awaitRecovery() {
         String what = "the nodes " + nodes.get() + " have recovered";
         Duration limit = engine.waitLimit();
-        if (!await(what, limit, this::hasRecovered)) {
+        if (!Polling.await(what, limit, this::hasRecovered)) {
             throw new ClusterStateException("waited " + DurationText.of(limit) + " until " + what + ", in vain");
         }
-    }
-
-    /** {@return whether a condition became true in time} */
-    protected boolean await(String what, Duration limit, BooleanSupplier condition) {
-        return Polling.await(what, limit, condition);
     }
 
     /** {@return an element that these random numbers select} */

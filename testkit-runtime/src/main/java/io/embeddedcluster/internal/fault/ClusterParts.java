@@ -59,9 +59,9 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
                 .toList();
     }
 
-    /** {@return all nodes, also a node that the published list of the cluster cannot hold} */
+    /** {@return all nodes, running or not} */
     public List<ClusterNode> nodes() {
-        return List.copyOf(faults.nodes.get());
+        return cluster.nodes();
     }
 
     /** {@return what runs the nodes} */
@@ -114,7 +114,7 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
 
     /** {@return the name of the first node, which stands for the cluster} */
     public String name() {
-        return cluster.nodes().stream().findFirst().map(ClusterNode::name).orElse("");
+        return nodes().stream().findFirst().map(ClusterNode::name).orElse("");
     }
 
     /** {@return the meaning of the requests} */

@@ -37,7 +37,7 @@ public class FaultInjector implements ClusterFaults {
 
     private final Engine engine;
     final ActiveFaults active;
-    final Supplier<? extends List<? extends ClusterNode>> nodes;
+    private final Supplier<? extends List<? extends ClusterNode>> nodes;
     private @Nullable ChaosTarget target;
     private final RecordFiles recordFiles;
     private final Clients clients = new AllClients();

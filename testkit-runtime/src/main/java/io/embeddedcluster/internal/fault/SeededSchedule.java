@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
@@ -186,7 +187,7 @@ public record SeededSchedule(
         }
         try (Fault running = start()) {
             boolean unusedClosed =
-                    targets.get().get(0).await("the schedule is over", during, () -> !running.isActive());
+                    Polling.await("the schedule is over", during, () -> !running.isActive());
         }
     }
 

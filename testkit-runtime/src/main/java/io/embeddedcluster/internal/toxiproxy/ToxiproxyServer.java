@@ -48,8 +48,8 @@ public final class ToxiproxyServer implements AutoCloseable {
     public Runnable add(RunningCluster cluster) {
         ClusterFaults faults = cluster.faults();
         List<String> names = new ArrayList<>();
-        for (ClusterNode to : ClusterParts.of(cluster).nodes()) {
-            Stream.<FaultTarget>concat(Stream.of(faults.clients()), ClusterParts.of(cluster).nodes().stream())
+        for (ClusterNode to : cluster.nodes()) {
+            Stream.<FaultTarget>concat(Stream.of(faults.clients()), cluster.nodes().stream())
                     .filter(from -> !from.equals(to))
                     .forEach(from -> {
                         String name = from.name() + "-to-" + to.name();

@@ -1,9 +1,9 @@
 package io.embeddedcluster.apache;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.effect.NothingComparedException;
 import java.util.Arrays;
@@ -90,7 +90,7 @@ public final class BrokersUnderTest implements AutoCloseable {
             result = cluster.check();
         } catch (NothingComparedException idle) {
             return true; // some tests write no record
-        } catch (TestkitException e) {
+        } catch (ClusterStateException e) {
             return false; // says that a leader is missing
         }
         if (!result.isValid()) {

@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.engine.admin;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
-import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import java.util.List;
@@ -76,7 +76,7 @@ public abstract class AdminEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public Optional<TrustedFile> trustStore() {
+    public Optional<TrustedCertificate> trustedCertificate() {
         return Optional.empty();
     }
 

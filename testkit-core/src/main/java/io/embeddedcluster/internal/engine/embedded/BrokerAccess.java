@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClientTokens;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
-import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserCertificate;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.kafka.login.JaasConfig;
@@ -71,7 +70,7 @@ record BrokerAccess(
     /** {@return the settings of a client that logs in as the first user, if a login is necessary} */
     Map<String, String> clientSettings() {
         if (!access.identifiesUsers()) {
-            return access.settingsWithoutUser(trustStore.map(TrustedFile::of));
+            return access.settingsWithoutUser(trustStore.map(TrustStoreFile::certificate));
         }
         Map.Entry<String, String> first = access.users().entrySet().iterator().next();
         return settings(first.getKey(), users.password(first.getKey()).orElse(first.getValue()));
@@ -97,7 +96,7 @@ record BrokerAccess(
     }
 
     private Map<String, String> settings(String name, String password) {
-        Map<String, String> settings = access.settingsWithoutUser(trustStore.map(TrustedFile::of));
+        Map<String, String> settings = access.settingsWithoutUser(trustStore.map(TrustStoreFile::certificate));
         if (mutualTls != null && access.showsCertificates()) {
             settings.putAll(mutualTls
                     .certificate(trustStore.orElseThrow().issuer(), name, password, UserCertificate.Kind.VALID)

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
@@ -25,7 +27,6 @@ import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
-import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.SlotControl;
@@ -171,13 +172,22 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public Optional<TrustedFile> trustStore() {
-        return running.trustStore().map(TrustedFile::of);
+    public Optional<TrustedCertificate> trustedCertificate() {
+        return running.trustStore().map(TrustStoreFile::certificate);
     }
 
     @Override
-    public boolean quorumTakesTls() {
-        return running.quorumTakesTls();
+    public Map<String, String> zooKeeperSettings() {
+        if (!running.quorumTakesTls()) {
+            return Map.of();
+        }
+        TrustedCertificate certificate = trustedCertificate().orElseThrow();
+        return Map.of(
+                "zookeeper.client.secure", "true",
+                "zookeeper.clientCnxnSocket", "org.apache.zookeeper.ClientCnxnSocketNetty",
+                "zookeeper.ssl.trustStore.location", certificate.path(),
+                "zookeeper.ssl.trustStore.password", certificate.password(),
+                "zookeeper.ssl.trustStore.type", certificate.type());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.ArrayList;
@@ -145,7 +146,7 @@ public record ClientAccess(
     }
 
     /** {@return a new map with the settings of a client that neither logs in nor shows a certificate} */
-    public Map<String, String> settingsWithoutUser(Optional<TrustedFile> trustStore) {
+    public Map<String, String> settingsWithoutUser(Optional<TrustedCertificate> trustStore) {
         Map<String, String> settings = new LinkedHashMap<>();
         if (!isOpen()) {
             settings.put("security.protocol", protocol);

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.catalog.MessageCounts;
@@ -70,11 +71,11 @@ public interface KafkaEngine extends Engine {
     String quorumConnectString();
 
     /** {@return the certificate that clients must trust; empty if no node of this cluster accepts TLS} */
-    Optional<TrustedFile> trustStore();
+    Optional<TrustedCertificate> trustedCertificate();
 
-    /** {@return whether the quorum nodes accept TLS} */
-    default boolean quorumTakesTls() {
-        return false;
+    /** {@return the settings with which ZooKeeper clients use TLS; none if the quorum nodes accept no TLS} */
+    default Map<String, String> zooKeeperSettings() {
+        return Map.of();
     }
 
     /** {@return the settings that Kafka clients need in addition to the addresses of the brokers, such as a login} */

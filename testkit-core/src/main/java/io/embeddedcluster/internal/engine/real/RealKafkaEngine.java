@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.effect.MessageSources;
@@ -16,7 +17,6 @@ import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
-import io.embeddedcluster.internal.engine.kafka.TrustedFile;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.engine.process.PauseSignals;
@@ -86,7 +86,7 @@ final class RealKafkaEngine extends AdminEngine {
         this.security = new AdminSecurity(
                 admin(),
                 () -> plan.brokerIds().stream().filter(servers::isResponsive).toList());
-        this.users = new RealUsers(access, access.settingsWithoutUser(trustStore()), servers, security);
+        this.users = new RealUsers(access, access.settingsWithoutUser(trustedCertificate()), servers, security);
         servers.brokers().forEach(slot -> brokers.add(new SlotControl(plan.firstBrokerId() + brokers.size(), slot)));
         servers.controllers().forEach(slot -> quorum.add(new ControllerControl(quorum.size() + 1, slot, controllers)));
     }
@@ -186,13 +186,13 @@ final class RealKafkaEngine extends AdminEngine {
     }
 
     @Override
-    public Optional<TrustedFile> trustStore() {
-        return trustStore.map(TrustedFile::of);
+    public Optional<TrustedCertificate> trustedCertificate() {
+        return trustStore.map(TrustStoreFile::certificate);
     }
 
     @Override
     public Map<String, String> clientSettings() {
-        return access.needsLogin() ? users.ofFirstUser() : access.settingsWithoutUser(trustStore());
+        return access.needsLogin() ? users.ofFirstUser() : access.settingsWithoutUser(trustedCertificate());
     }
 
     @Override

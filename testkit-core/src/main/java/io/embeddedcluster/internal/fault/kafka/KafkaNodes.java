@@ -25,12 +25,6 @@ public interface KafkaNodes {
     /** Waits for a condition. Fails with the same exceptions as the public methods that wait. */
     void await(String what, BooleanSupplier condition);
 
-    /**
-     * Returns whether the condition became true in time. If the thread is interrupted, throws the same exception as the public methods that
-     * wait.
-     */
-    boolean await(String what, Duration limit, BooleanSupplier condition);
-
     /** {@return all nodes} */
     default List<ClusterNode> all() {
         return Stream.of(brokers().stream(), quorum().stream(), registry().stream())

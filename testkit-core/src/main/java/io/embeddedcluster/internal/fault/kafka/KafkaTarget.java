@@ -41,11 +41,6 @@ abstract class KafkaTarget extends ChaosTarget {
     }
 
     @Override
-    protected final boolean await(String what, Duration limit, BooleanSupplier condition) {
-        return nodes.await(what, limit, condition);
-    }
-
-    @Override
     public final void restart(List<? extends ClusterNode> absent) {
         nodes.restart(absent);
     }

@@ -19,11 +19,7 @@ record ClusterNames(Cluster cluster) {
     private static final Pattern SESSION_ID = Pattern.compile("0x([0-9a-f]{1,16})");
 
     ClusterNode node(String name) {
-        List<ClusterNode> nodes = new ArrayList<>(cluster.nodes());
-        if (!cluster.brokers().isEmpty() && cluster.clientProperties().containsKey("schema.registry.url")) {
-            nodes.add(cluster.schemaRegistry());
-        }
-        return NodeNames.find("node", name, nodes);
+        return NodeNames.find("node", name, cluster.nodes());
     }
 
     QuorumNode quorumNode(String name) {

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.launcher.command;
 
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Node;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
 import io.embeddedcluster.internal.command.CommandTable;
@@ -35,7 +35,7 @@ final class SessionCommands {
     private String sessions() {
         StringJoiner sessions = new StringJoiner(" ");
         for (Session session : cluster.sessions()) {
-            String server = session.server().map(Node::name).orElse("nobody");
+            String server = session.server().map(ClusterNode::name).orElse("nobody");
             sessions.add("0x" + Long.toHexString(session.id()) + "=" + server);
         }
         return sessions.toString();

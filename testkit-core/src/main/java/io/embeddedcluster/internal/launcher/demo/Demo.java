@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.launcher.demo;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.PartitionView;
 import io.embeddedcluster.QuorumNode;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
 import io.embeddedcluster.check.CheckFailedError;
@@ -95,7 +95,7 @@ final class Demo {
                         cluster,
                         report.held() ? "" : String.join("\n", report.lines()).strip());
                 return report;
-            } catch (TestkitException stuck) {
+            } catch (ClusterStateException stuck) {
                 writePage(cluster, stuck.toString());
                 throw stuck;
             }
@@ -248,7 +248,7 @@ final class Demo {
                 int before = missing;
                 cluster.await().until("more acknowledged records or copies are read", () -> missing() < before);
             }
-        } catch (TestkitException stuck) {
+        } catch (ClusterStateException stuck) {
             progress("some acknowledged records cannot be read");
         }
     }

@@ -309,7 +309,7 @@ final class ServedContainer implements Surroundings, Surroundings.Neighbour {
     private Stream<? extends ClusterNode> nodes() {
         List<String> own = servers().nodes().stream().map(NodeControl::name).toList();
         return servers().cluster().stream()
-                .flatMap(cluster -> ClusterParts.of(cluster).nodes().stream())
+                .flatMap(cluster -> cluster.nodes().stream())
                 .filter(node -> own.contains(node.name()));
     }
 

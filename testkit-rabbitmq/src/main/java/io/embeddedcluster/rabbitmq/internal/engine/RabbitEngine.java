@@ -77,8 +77,7 @@ public abstract class RabbitEngine extends LiveEngine {
 
     /** {@return the certificate that clients must trust; empty if the nodes do not use TLS} */
     public final Optional<TrustedCertificate> trustedCertificate() {
-        return trustStore.map(file ->
-                new TrustedCertificate(file.path(), TrustStoreFile.PASSWORD, TrustStoreFile.TYPE, file.pemPath()));
+        return trustStore.map(TrustStoreFile::certificate);
     }
 
     /**

@@ -69,8 +69,7 @@ public abstract class ServersEngine extends LiveEngine {
 
     /** {@return the certificate that clients must trust; empty without TLS} */
     public final Optional<TrustedCertificate> trustedCertificate() {
-        return trustStore.map(file ->
-                new TrustedCertificate(file.path(), TrustStoreFile.PASSWORD, TrustStoreFile.TYPE, file.pemPath()));
+        return trustStore.map(TrustStoreFile::certificate);
     }
 
     /** Returns the settings of clients, for the launcher and for the instances of an application. */
@@ -84,7 +83,7 @@ public abstract class ServersEngine extends LiveEngine {
             properties.put("redis.sentinel.master", plan.sentinels().masterName());
         }
         trustStore.ifPresent(
-                file -> properties.put("redis.tls.ca", file.pemPath().replace('\\', '/')));
+                file -> properties.put("redis.tls.ca", file.certificate().pemPath().replace('\\', '/')));
         return properties;
     }
 

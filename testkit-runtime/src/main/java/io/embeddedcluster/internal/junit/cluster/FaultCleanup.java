@@ -76,7 +76,7 @@ public final class FaultCleanup {
     }
 
     private List<? extends ClusterNode> absent() {
-        return ClusterParts.of(cluster).nodes().stream()
+        return cluster.nodes().stream()
                 .filter(node -> !node.isRunning() || node.isPaused())
                 .toList();
     }

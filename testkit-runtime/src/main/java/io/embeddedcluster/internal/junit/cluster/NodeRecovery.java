@@ -73,7 +73,7 @@ public final class NodeRecovery {
         }
         cluster.faults().active().forEach(Fault::close);
         awaited = List.of();
-        revive(ClusterParts.of(cluster).nodes());
+        revive(cluster.nodes());
     }
 
     private void revive(List<? extends ClusterNode> nodes) {

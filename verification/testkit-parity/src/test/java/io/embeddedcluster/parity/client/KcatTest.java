@@ -96,7 +96,7 @@ class KcatTest {
                 .start()) {
             String[] login = {
                 "-X", "security.protocol=sasl_ssl",
-                "-X", "ssl.ca.location=" + cluster.trustStore().pemPath(),
+                "-X", "ssl.ca.location=" + cluster.trustedCertificate().orElseThrow().pemPath(),
                 "-X", "sasl.mechanism=" + mechanism,
                 "-X", "sasl.username=orders",
                 "-X", "sasl.password=secret"

@@ -38,7 +38,7 @@ class MutualTlsClientsTest {
             .acl("shop", "read,write topic orders")
             .acl("shop", "read group orders")
             .start();
-    private final String authority = cluster.trustStore().pemPath();
+    private final String authority = cluster.trustedCertificate().orElseThrow().pemPath();
     private final ClientCertificate certificate = cluster.users().certificate("shop");
 
     @TempDir

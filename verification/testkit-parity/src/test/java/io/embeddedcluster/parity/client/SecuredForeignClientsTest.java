@@ -96,7 +96,7 @@ class SecuredForeignClientsTest {
         }
         try (Cluster cluster = builder.start()) {
             String authority =
-                    protocol.name().endsWith("SSL") ? cluster.trustStore().pemPath() : NONE;
+                    protocol.name().endsWith("SSL") ? cluster.trustedCertificate().orElseThrow().pemPath() : NONE;
             List<String> command = new ArrayList<>(program);
             command.addAll(List.of(cluster.bootstrapServers(), protocol.name(), authority, mechanism, "orders"));
             command.addAll(mechanism.equals(OAUTHBEARER) ? forOAuth.apply(cluster) : List.of(PASSWORD));

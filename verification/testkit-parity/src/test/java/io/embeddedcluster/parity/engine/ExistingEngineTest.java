@@ -3,10 +3,10 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
 import io.embeddedcluster.parity.fixture.RealKraft;
@@ -166,7 +166,7 @@ class ExistingEngineTest {
     void messageSaysThatTheLoginIsRefused() throws Exception {
         ClusterBuilder builder = existing("wrong");
         assertThatThrownBy(builder::start)
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("refuses the client")
                 .hasMessageContaining("Authentication failed");
     }
@@ -177,7 +177,7 @@ class ExistingEngineTest {
                 .engine("existing")
                 .defaultSettings(Map.of("embeddedcluster.bootstrap.servers", "127.0.0.1:1"));
         assertThatThrownBy(builder::start)
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("the cluster at 127.0.0.1:1 does not answer");
     }
 

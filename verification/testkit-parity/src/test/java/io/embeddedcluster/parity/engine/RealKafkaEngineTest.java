@@ -3,12 +3,12 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.SecurityProtocol;
-import io.embeddedcluster.TestkitException;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
@@ -222,7 +222,7 @@ class RealKafkaEngineTest {
         ClusterBuilder builder =
                 Cluster.builder().engine("kafka").quorum(1).brokerConfig("replica.fetch.wait.max.ms", "60000");
         assertThatThrownBy(builder::start)
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("did not start; its last lines:")
                 .hasMessageContaining("replica.fetch.wait.max.ms");
     }
@@ -231,7 +231,7 @@ class RealKafkaEngineTest {
     void newerKafkaCannotUseAnEnsemble() {
         ClusterBuilder builder = Cluster.builder().engine("kafka").quorumConnectString("127.0.0.1:2181");
         assertThatThrownBy(builder::start)
-                .isInstanceOf(TestkitException.class)
+                .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("This version of Kafka cannot use a ZooKeeper ensemble (expected: Kafka 3.9");
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.TrustStore;
 import io.embeddedcluster.parity.fixture.FourLetters;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -53,7 +52,7 @@ class TlsClientTest {
 
     @Test
     void clientsOverTlsAndInPlaintextShareAPortAndATree() throws Exception {
-        ZooKeeper secure = client(config(cluster.trustStore()));
+        ZooKeeper secure = client(secureConfig());
         ZooKeeper plain = client(new ZKClientConfig());
         List<String> events = new ArrayList<>();
 
@@ -80,7 +79,7 @@ class TlsClientTest {
 
     @Test
     void clientThatTrustsNobodyIsRefusedWhileOthersLiveOn() throws Exception {
-        ZooKeeper secure = client(config(cluster.trustStore()));
+        ZooKeeper secure = client(secureConfig());
         secure.create("/mine", null, OPEN, CreateMode.EPHEMERAL);
         long session = secure.getSessionId();
 
@@ -90,7 +89,9 @@ class TlsClientTest {
         try (OutputStream out = Files.newOutputStream(file)) {
             others.store(out, "changeit".toCharArray());
         }
-        ZooKeeper distrustful = client(config(new TrustStore(file.toString(), "changeit", "PKCS12", "")));
+        ZKClientConfig trustsOthers = secureConfig();
+        trustsOthers.setProperty("zookeeper.ssl.trustStore.location", file.toString());
+        ZooKeeper distrustful = client(trustsOthers);
         assertThatThrownBy(() -> distrustful.exists("/mine", false)).isNotNull();
         assertThat(distrustful.getState().isConnected()).isFalse();
 
@@ -104,9 +105,9 @@ class TlsClientTest {
         return client;
     }
 
-    private static ZKClientConfig config(TrustStore trustStore) {
+    private ZKClientConfig secureConfig() {
         ZKClientConfig config = new ZKClientConfig();
-        trustStore.zooKeeperProperties().forEach(config::setProperty);
+        cluster.zooKeeperProperties().forEach(config::setProperty);
         return config;
     }
 }

@@ -1,8 +1,8 @@
 package io.embeddedcluster.parity.tls;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
-import io.embeddedcluster.TrustStore;
 import io.embeddedcluster.fault.CertificateFaults;
 import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import io.embeddedcluster.internal.host.live.certificate.KeyStoreFile;
@@ -172,12 +172,12 @@ final class Brokers implements AutoCloseable {
     }
 
     /** {@return what the clients of one of our clusters trust; that of another cluster if the port has no TLS} */
-    TrustStore trustStore(Port port) {
-        return ours(port.protocol.name().endsWith("SSL") ? port : Port.TLS).trustStore();
+    TrustedCertificate trustStore(Port port) {
+        return ours(port.protocol.name().endsWith("SSL") ? port : Port.TLS).trustedCertificate().orElseThrow();
     }
 
     String realTrustStore() {
-        return realTrust.path();
+        return realTrust.certificate().path();
     }
 
     CertificateFaults certificate(Port port) {

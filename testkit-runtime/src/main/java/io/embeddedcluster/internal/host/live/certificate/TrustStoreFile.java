@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.host.live.certificate;
 
+import io.embeddedcluster.world.TrustedCertificate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,14 +57,9 @@ public final class TrustStoreFile implements AutoCloseable {
         return issuer;
     }
 
-    /** {@return the path of the Java key store} */
-    public String path() {
-        return path.toString();
-    }
-
-    /** {@return the path of the PEM file} */
-    public String pemPath() {
-        return pemPath.toString();
+    /** {@return both files, as a client needs them} */
+    public TrustedCertificate certificate() {
+        return new TrustedCertificate(path.toString(), PASSWORD, TYPE, pemPath.toString());
     }
 
     @Override
