@@ -1,12 +1,12 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.ClusterStateException;
 
 /** Turns the engine's result of a check into a return value or an exception. */
 final class Checks {

@@ -1,27 +1,25 @@
 package io.embeddedcluster;
 
-import java.util.Optional;
-import java.util.Map;
-import io.embeddedcluster.world.TrustedCertificate;
-import io.embeddedcluster.world.ClusterStateException;
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Faults;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.history.PushedMetrics;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.RunningCluster;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.stream.Stream;
 
 /**
  * A running cluster in this JVM: Kafka brokers on an ensemble of ZooKeeper quorum nodes. Clients connect over TCP on the loopback address.
@@ -80,7 +78,7 @@ public final class Cluster implements RunningCluster {
      * @throws UnsupportedOperationException if the cluster's engine runs no ZooKeeper servers
      */
     public String quorumConnectString() {
-        engine.require(KafkaCapability.ZOOKEEPER, "the connect string of a ZooKeeper client");
+        engine.require(EngineCapability.ZOOKEEPER, "the connect string of a ZooKeeper client");
         return engine.quorumConnectString();
     }
 
@@ -185,7 +183,7 @@ public final class Cluster implements RunningCluster {
      */
     public Broker addBroker() {
         KafkaFaults.requireBrokers(engine);
-        engine.requireOpen(KafkaCapability.ADD_BROKER, "a new broker");
+        engine.requireOpen(EngineCapability.ADD_BROKER, "a new broker");
         return nodes.addBroker(this::describe);
     }
 
@@ -209,7 +207,7 @@ public final class Cluster implements RunningCluster {
      * @throws ClusterStateException if the node did not serve in time
      */
     public QuorumNode addQuorumNode() {
-        engine.requireOpen(KafkaCapability.ADD_QUORUM_NODE, "a new quorum node");
+        engine.requireOpen(EngineCapability.ADD_QUORUM_NODE, "a new quorum node");
         return nodes.addQuorumNode(this::describe);
     }
 
@@ -275,7 +273,7 @@ public final class Cluster implements RunningCluster {
      * @throws IllegalArgumentException if the session is not open
      */
     public Session session(long id) {
-        engine.requireOpen(KafkaCapability.SESSIONS, "session 0x" + Long.toHexString(id));
+        engine.requireOpen(EngineCapability.SESSIONS, "session 0x" + Long.toHexString(id));
         return Session.withId(this, engine, id);
     }
 
@@ -285,7 +283,7 @@ public final class Cluster implements RunningCluster {
      * is empty if no quorum node answers.
      */
     public String znodes() {
-        engine.requireOpen(KafkaCapability.ZNODES, "the tree of znodes");
+        engine.requireOpen(EngineCapability.ZNODES, "the tree of znodes");
         return engine.ensemble().znodes().orElse("");
     }
 
@@ -333,7 +331,7 @@ public final class Cluster implements RunningCluster {
 
     /** {@return the current state of all topics, sorted by name, including the internal topics of the brokers} */
     public List<TopicView> topics() {
-        engine.requireOpen(KafkaCapability.METADATA, "the topics");
+        engine.requireOpen(EngineCapability.METADATA, "the topics");
         return topics.all();
     }
 
@@ -353,7 +351,7 @@ public final class Cluster implements RunningCluster {
 
     /** {@return all groups of consumers that brokers coordinate now, sorted by id, without the share groups} */
     public List<GroupView> groups() {
-        engine.requireOpen(KafkaCapability.GROUPS, "a list of groups");
+        engine.requireOpen(EngineCapability.GROUPS, "a list of groups");
         return groups.all();
     }
 
@@ -369,7 +367,7 @@ public final class Cluster implements RunningCluster {
 
     /** {@return the metrics that clients pushed to the running brokers, oldest first; needs {@code client.telemetry.enable=true}} */
     public List<PushedMetrics> pushedMetrics() {
-        engine.requireOpen(KafkaCapability.CLIENT_METRICS, "a list of pushed metrics");
+        engine.requireOpen(EngineCapability.CLIENT_METRICS, "a list of pushed metrics");
         return engine.pushedMetrics();
     }
 

@@ -1,6 +1,5 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -12,6 +11,7 @@ import io.embeddedcluster.internal.fault.Durations;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
 import io.embeddedcluster.world.Await;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

@@ -1,11 +1,11 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.RegistryPlan;
 import io.embeddedcluster.internal.fault.RunningClusters;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,9 +6,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.Engines;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.text.Shown;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +52,7 @@ final class ClusterDescription {
             text.append(" engine=").append(engine.name());
         }
         text.append('\n');
-        ClusterMetadata metadata = can(engine, KafkaCapability.METADATA)
+        ClusterMetadata metadata = can(engine, EngineCapability.METADATA)
                 ? engine.topics().metadata().orElse(ClusterMetadata.EMPTY)
                 : ClusterMetadata.EMPTY;
         if (engine.isQuorumOutside()) {
@@ -62,13 +60,13 @@ final class ClusterDescription {
                     .append(engine.quorumConnectString())
                     .append('\n');
         }
-        boolean knowsRoles = can(engine, KafkaCapability.QUORUM_ROLES);
+        boolean knowsRoles = can(engine, EngineCapability.QUORUM_ROLES);
         int quorumLeader = knowsRoles ? engine.ensemble().leader().orElse(0) : 0;
         for (QuorumNode node : cluster.quorum()) {
             text.append(line(node, knowsRoles ? role(node, quorumLeader) : ""));
         }
         for (Broker broker : cluster.brokers()) {
-            text.append(line(broker, can(engine, KafkaCapability.METADATA) ? role(broker, metadata) : ""));
+            text.append(line(broker, can(engine, EngineCapability.METADATA) ? role(broker, metadata) : ""));
         }
         cluster.nodes().stream()
                 .filter(SchemaRegistry.class::isInstance)
@@ -81,14 +79,14 @@ final class ClusterDescription {
         metadata.topics().values().stream()
                 .filter(ClusterDescription::isInternal)
                 .forEach(topic -> text.append(summary(topic)));
-        if (can(engine, KafkaCapability.GROUPS) && can(engine, KafkaCapability.METADATA)) { // for the lag
+        if (can(engine, EngineCapability.GROUPS) && can(engine, EngineCapability.METADATA)) { // for the lag
             List<String> groups = cluster.groupViews().all().stream()
                     .map(ClusterDescription::line)
                     .toList();
             appendFirst(text, groups, MAX_GROUPS, "groups");
             cluster.groupViews().allShared().stream().limit(MAX_GROUPS).forEach(group -> {
                 text.append("  ").append(Shown.line(group.toString())).append('\n');
-                if (can(engine, KafkaCapability.SHARE_LOCKS)) {
+                if (can(engine, EngineCapability.SHARE_LOCKS)) {
                     appendFirst(
                             text,
                             group.locks().stream().map(lock -> "  " + lock).toList(),
@@ -98,13 +96,13 @@ final class ClusterDescription {
             });
         }
         if (cluster.brokers().isEmpty()) {
-            if (can(engine, KafkaCapability.SESSIONS)) {
+            if (can(engine, EngineCapability.SESSIONS)) {
                 List<String> sessions = engine.ensemble().sessions().stream()
                         .map(state -> new Session(cluster, engine, state).describe())
                         .toList();
                 appendFirst(text, sessions, MAX_SESSIONS, "sessions");
             }
-            if (can(engine, KafkaCapability.ZNODES)) {
+            if (can(engine, EngineCapability.ZNODES)) {
                 appendFirst(text, engine.ensemble().znodes().orElse("").lines().toList(), MAX_ZNODES, "znodes");
             }
         }

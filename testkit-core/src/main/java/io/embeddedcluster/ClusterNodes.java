@@ -1,19 +1,16 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
-import io.embeddedcluster.internal.fault.NodeHandle;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
+import io.embeddedcluster.internal.fault.NodeHandle;
 import io.embeddedcluster.internal.fault.kafka.KafkaNodes;
-import java.time.Duration;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -98,7 +95,7 @@ final class ClusterNodes implements KafkaNodes {
                     + " is outside of this cluster, and who leads it is not known here (expected: a cluster with quorum"
                     + " nodes of its own; ask those servers, as by the four letters srvr)");
         }
-        engine.requireOpen(KafkaCapability.QUORUM_ROLES, "the leader of the ensemble");
+        engine.requireOpen(EngineCapability.QUORUM_ROLES, "the leader of the ensemble");
     }
 
     @Override

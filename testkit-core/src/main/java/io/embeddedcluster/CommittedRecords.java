@@ -1,6 +1,5 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.engine.kafka.TransactionSnapshot;
@@ -27,7 +26,7 @@ final class CommittedRecords {
     CommittedRecords(TopicViews topics, ClusterAwait await, String topic) {
         this.engine = topics.engine();
         KafkaFaults.requireBrokers(engine);
-        engine.requireOpen(KafkaCapability.COMMITTED_RECORDS, "records of topic " + topic);
+        engine.requireOpen(EngineCapability.COMMITTED_RECORDS, "records of topic " + topic);
         this.topics = topics;
         this.await = await;
         this.topic = topic;

@@ -1,6 +1,5 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
@@ -16,6 +15,7 @@ import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

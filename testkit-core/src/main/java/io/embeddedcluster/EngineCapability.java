@@ -1,10 +1,12 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import java.util.Collection;
+import java.util.stream.Stream;
 
 /** A feature that the engine of a cluster may support. The engine {@code embedded} supports everything. */
-public enum EngineCapability {
+public enum EngineCapability implements Capability {
     /** The engine ends a node as {@code kill -9} does. */
     KILL,
     /** The engine ends a node, and the node loses what it had not synced to its disk. */
@@ -33,6 +35,7 @@ public enum EngineCapability {
     EVENTS,
     /** The engine compares what the nodes promised to clients with what the nodes have. */
     CHECK,
+
     /** The engine adds a broker while the cluster runs. */
     ADD_BROKER,
     /** The engine adds a quorum node while the cluster runs. */
@@ -73,13 +76,16 @@ public enum EngineCapability {
     TOKENS,
     /** The engine gives brokers several listeners. */
     EXTRA_LISTENERS,
-
     /** The engine expels and adds members of groups, lets transactions time out, and fences producers. */
     COORDINATOR_FAULTS,
     /** The engine shows which member of a share group holds which record, and ends these locks. */
     SHARE_LOCKS;
 
+    /** An engine lists and requires a capability of all systems as the {@link NodeCapability} of the same name. */
     boolean isAmong(Collection<Capability> capabilities) {
-        return capabilities.stream().anyMatch(capability -> capability.name().equals(name()));
+        return capabilities.contains(Stream.<Capability>of(NodeCapability.values())
+                .filter(common -> common.name().equals(name()))
+                .findAny()
+                .orElse(this));
     }
 }

@@ -2,7 +2,6 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +20,14 @@ final class GroupViews {
     }
 
     Broker coordinatorOf(String groupId) {
-        engine.requireOpen(KafkaCapability.GROUPS, "the coordinator of group " + groupId);
+        engine.requireOpen(EngineCapability.GROUPS, "the coordinator of group " + groupId);
         return cluster.broker(engine.groups()
                 .coordinatorOf(groupId)
                 .orElseThrow(() -> cluster.failure("no broker coordinates group " + groupId)));
     }
 
     GroupView one(String groupId) {
-        engine.requireOpen(KafkaCapability.GROUPS, "group " + groupId);
+        engine.requireOpen(EngineCapability.GROUPS, "group " + groupId);
         return find(groupId).orElseThrow(() -> cluster.failure(absence(groupId, false)));
     }
 
@@ -50,7 +49,7 @@ final class GroupViews {
     }
 
     Optional<GroupView> find(String groupId) {
-        engine.require(KafkaCapability.GROUPS, "group " + groupId);
+        engine.require(EngineCapability.GROUPS, "group " + groupId);
         return engine.groups()
                 .group(groupId)
                 .filter(group -> !group.isShareGroup())
@@ -65,7 +64,7 @@ final class GroupViews {
     }
 
     ShareGroupView oneShared(String groupId) {
-        engine.requireOpen(KafkaCapability.GROUPS, "share group " + groupId);
+        engine.requireOpen(EngineCapability.GROUPS, "share group " + groupId);
         return Polling.ask(
                         "the brokers describe share group " + groupId,
                         engine.waitLimit(),
@@ -81,7 +80,7 @@ final class GroupViews {
     }
 
     Optional<ShareGroupView> findShared(String groupId) {
-        engine.require(KafkaCapability.GROUPS, "share group " + groupId);
+        engine.require(EngineCapability.GROUPS, "share group " + groupId);
         engine.groups().requireShareGroups();
         return engine.groups().group(groupId).flatMap(this::shared);
     }

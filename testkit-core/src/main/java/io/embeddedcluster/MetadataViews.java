@@ -1,7 +1,6 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -24,13 +23,13 @@ final class MetadataViews {
     }
 
     Broker controller() {
-        engine.requireOpen(KafkaCapability.CONTROLLER, "the controller");
+        engine.requireOpen(EngineCapability.CONTROLLER, "the controller");
         return cluster.broker(knownController().orElseThrow(() -> cluster.failure("the cluster has no controller")));
     }
 
     /** {@return whether the controller in the metadata runs and has taken up its role} */
     boolean hasController() {
-        engine.require(KafkaCapability.CONTROLLER, "the controller");
+        engine.require(EngineCapability.CONTROLLER, "the controller");
         OptionalInt known = knownController();
         return known.isPresent() && engine.topics().isController(known.getAsInt());
     }
@@ -48,7 +47,7 @@ final class MetadataViews {
     }
 
     private Optional<ClusterMetadata> metadata(String what) {
-        engine.require(KafkaCapability.METADATA, what);
+        engine.require(EngineCapability.METADATA, what);
         return engine.topics().metadata();
     }
 }

@@ -1,6 +1,5 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.fault.NodeHandle;
@@ -19,7 +18,7 @@ final class QuorumNodeHandle extends NodeHandle implements QuorumNode {
 
     @Override
     public QuorumRole role() {
-        engine.require(KafkaCapability.QUORUM_ROLES, "role of " + name());
+        engine.require(EngineCapability.QUORUM_ROLES, "role of " + name());
         return switch (control.role()) {
             case LEADER -> QuorumRole.LEADER;
             case FOLLOWER -> QuorumRole.FOLLOWER;
@@ -41,7 +40,7 @@ final class QuorumNodeHandle extends NodeHandle implements QuorumNode {
     }
 
     private String line(boolean isObserver) {
-        engine.require(KafkaCapability.QUORUM_ROLES, "server line of " + name());
+        engine.require(EngineCapability.QUORUM_ROLES, "server line of " + name());
         return control.serverLine(isObserver);
     }
 }

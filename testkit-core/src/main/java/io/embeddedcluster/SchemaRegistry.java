@@ -1,7 +1,7 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 
 /**

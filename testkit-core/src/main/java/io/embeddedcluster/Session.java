@@ -1,13 +1,12 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.SessionClient;
 import io.embeddedcluster.internal.engine.kafka.SessionState;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class Session {
     }
 
     static List<Session> all(Cluster cluster, KafkaEngine engine) {
-        engine.requireOpen(KafkaCapability.SESSIONS, "a list of sessions");
+        engine.requireOpen(EngineCapability.SESSIONS, "a list of sessions");
         return engine.ensemble().sessions().stream()
                 .map(state -> new Session(cluster, engine, state))
                 .toList();
@@ -179,7 +178,7 @@ public final class Session {
     }
 
     private void require(String what) {
-        engine.require(KafkaCapability.SESSION_FAULTS, what + " " + this);
+        engine.require(EngineCapability.SESSION_FAULTS, what + " " + this);
     }
 
     private void requireOpen() {

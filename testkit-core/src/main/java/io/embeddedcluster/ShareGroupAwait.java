@@ -1,8 +1,7 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.function.Predicate;
 
 /**
@@ -43,7 +42,7 @@ public final class ShareGroupAwait {
     public void hasStartOffsets() {
         ClusterParts.of(cluster)
                 .engine()
-                .require(KafkaCapability.SHARE_LOCKS, "a wait for the start offsets of share group " + group);
+                .require(EngineCapability.SHARE_LOCKS, "a wait for the start offsets of share group " + group);
         matches(
                 "has start offsets",
                 view -> !view.partitions().isEmpty()

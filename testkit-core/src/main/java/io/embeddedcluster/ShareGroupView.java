@@ -1,7 +1,6 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.kafka.GroupState;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import java.util.Comparator;
@@ -76,7 +75,7 @@ public final class ShareGroupView {
      * @throws UnsupportedOperationException if the engine lacks {@link EngineCapability#SHARE_LOCKS}
      */
     public List<Lock> locks() {
-        engine.require(KafkaCapability.SHARE_LOCKS, "a list of the locks of share group " + id());
+        engine.require(EngineCapability.SHARE_LOCKS, "a list of the locks of share group " + id());
         return partitions.stream()
                 .flatMap(each -> each.ranges().stream()
                         .filter(range -> !range.holder().isEmpty())

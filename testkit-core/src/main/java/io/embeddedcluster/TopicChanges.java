@@ -1,9 +1,8 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.world.ClusterStateException;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
+import io.embeddedcluster.world.ClusterStateException;
 
 /** Creates and deletes topics of a cluster without a client. */
 final class TopicChanges {
@@ -29,7 +28,7 @@ final class TopicChanges {
 
     private void change(String what, Runnable change) {
         KafkaFaults.requireBrokers(engine);
-        engine.requireOpen(KafkaCapability.CREATE_TOPIC, what);
+        engine.requireOpen(EngineCapability.CREATE_TOPIC, what);
         try {
             change.run();
         } catch (IllegalStateException e) {

@@ -2,7 +2,6 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
@@ -33,7 +32,7 @@ final class TopicViews {
      * that has crashed in between.
      */
     Optional<TopicView> find(String name) {
-        engine.require(KafkaCapability.METADATA, "topic " + name);
+        engine.require(EngineCapability.METADATA, "topic " + name);
         Map<Integer, SortedMap<Integer, ReplicaPosition>> positions = positions(name);
         return Optional.ofNullable(known().get(name)).map(topic -> view(topic, positions));
     }
@@ -41,7 +40,7 @@ final class TopicViews {
     /** As {@link Cluster#topic}. */
     TopicView one(String name) {
         KafkaFaults.requireBrokers(engine);
-        engine.requireOpen(KafkaCapability.METADATA, "topic " + name);
+        engine.requireOpen(EngineCapability.METADATA, "topic " + name);
         return ifAnswered(name)
                 .orElseThrow(
                         () -> cluster.failure("no broker answers, so it is unknown whether there is a topic " + name));

@@ -1,6 +1,5 @@
 package io.embeddedcluster;
 
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.TransactionSnapshot;
 import java.util.Optional;
@@ -17,14 +16,14 @@ final class TransactionViews {
     }
 
     Broker coordinatorOf(String transactionalId) {
-        engine.requireOpen(KafkaCapability.TRANSACTIONS, "the coordinator of transaction " + transactionalId);
+        engine.requireOpen(EngineCapability.TRANSACTIONS, "the coordinator of transaction " + transactionalId);
         return cluster.broker(engine.transactions()
                 .coordinatorOf(transactionalId)
                 .orElseThrow(() -> cluster.failure("no broker coordinates the transactional id " + transactionalId)));
     }
 
     TransactionView one(String transactionalId) {
-        engine.requireOpen(KafkaCapability.TRANSACTIONS, "transaction " + transactionalId);
+        engine.requireOpen(EngineCapability.TRANSACTIONS, "transaction " + transactionalId);
         return find(transactionalId).orElseThrow(() -> cluster.failure(absence(transactionalId)));
     }
 
@@ -35,7 +34,7 @@ final class TransactionViews {
     }
 
     Optional<TransactionView> find(String transactionalId) {
-        engine.require(KafkaCapability.TRANSACTIONS, "transaction " + transactionalId);
+        engine.require(EngineCapability.TRANSACTIONS, "transaction " + transactionalId);
         return engine.transactions().transaction(transactionalId).map(this::view);
     }
 

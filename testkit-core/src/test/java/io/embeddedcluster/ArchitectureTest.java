@@ -12,6 +12,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.embeddedcluster.internal.kafka.log.ProducedRecords;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
@@ -122,6 +123,12 @@ class ArchitectureTest extends ModuleRules {
     @Override
     protected String layerOf(String packageName) {
         return packageName.replace(".kafka.wire.message", ".kafka.wire");
+    }
+
+    /** The engines list their capabilities by the constants that users see. */
+    @Override
+    protected boolean isExempt(Dependency dependency) {
+        return dependency.getTargetClass().getBaseComponentType().isEquivalentTo(EngineCapability.class);
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;

@@ -3,12 +3,12 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.JvmHoldings;
 import io.embeddedcluster.fixture.KeyedLoad;
 import io.embeddedcluster.support.LiveHeap;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@ import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.ClusterStateException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

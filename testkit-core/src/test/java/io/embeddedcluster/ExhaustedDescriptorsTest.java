@@ -2,8 +2,8 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fixture.OtherJvm;
+import io.embeddedcluster.world.ClusterStateException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -5,7 +5,6 @@ import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
@@ -13,6 +12,7 @@ import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.fault.ClusterParts;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -3,9 +3,9 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;

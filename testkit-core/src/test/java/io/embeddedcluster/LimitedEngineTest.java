@@ -11,7 +11,6 @@ import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fixture.LimitedEngine;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -45,24 +44,24 @@ class LimitedEngineTest {
     @Test
     void clusterNamesTheCapabilityThatTheEngineLacks() {
         assertLacks(cluster::check, "a check", NodeCapability.CHECK);
-        assertLacks(cluster::controller, "the controller", KafkaCapability.CONTROLLER);
-        assertLacks(cluster::clusterId, "the cluster id", KafkaCapability.METADATA);
-        assertLacks(() -> cluster.topic("orders"), "topic orders", KafkaCapability.METADATA);
-        assertLacks(() -> cluster.records("orders"), "records of topic orders", KafkaCapability.COMMITTED_RECORDS);
+        assertLacks(cluster::controller, "the controller", EngineCapability.CONTROLLER);
+        assertLacks(cluster::clusterId, "the cluster id", EngineCapability.METADATA);
+        assertLacks(() -> cluster.topic("orders"), "topic orders", EngineCapability.METADATA);
+        assertLacks(() -> cluster.records("orders"), "records of topic orders", EngineCapability.COMMITTED_RECORDS);
         assertLacks(
                 () -> cluster.createTopic(TopicSpec.of("orders", 1, 1)),
                 "creation of topic orders",
-                KafkaCapability.CREATE_TOPIC);
-        assertLacks(() -> cluster.group("readers"), "group readers", KafkaCapability.GROUPS);
-        assertLacks(() -> cluster.transaction("pays"), "transaction pays", KafkaCapability.TRANSACTIONS);
+                EngineCapability.CREATE_TOPIC);
+        assertLacks(() -> cluster.group("readers"), "group readers", EngineCapability.GROUPS);
+        assertLacks(() -> cluster.transaction("pays"), "transaction pays", EngineCapability.TRANSACTIONS);
         assertLacks(
-                cluster::quorumConnectString, "the connect string of a ZooKeeper client", KafkaCapability.ZOOKEEPER);
-        assertLacks(cluster::quorumLeader, "the leader of the ensemble", KafkaCapability.QUORUM_ROLES);
-        assertLacks(cluster::addBroker, "a new broker", KafkaCapability.ADD_BROKER);
-        assertLacks(cluster::addQuorumNode, "a new quorum node", KafkaCapability.ADD_QUORUM_NODE);
-        assertLacks(cluster::sessions, "a list of sessions", KafkaCapability.SESSIONS);
-        assertLacks(() -> cluster.session(7), "session 0x7", KafkaCapability.SESSIONS);
-        assertLacks(cluster::znodes, "the tree of znodes", KafkaCapability.ZNODES);
+                cluster::quorumConnectString, "the connect string of a ZooKeeper client", EngineCapability.ZOOKEEPER);
+        assertLacks(cluster::quorumLeader, "the leader of the ensemble", EngineCapability.QUORUM_ROLES);
+        assertLacks(cluster::addBroker, "a new broker", EngineCapability.ADD_BROKER);
+        assertLacks(cluster::addQuorumNode, "a new quorum node", EngineCapability.ADD_QUORUM_NODE);
+        assertLacks(cluster::sessions, "a list of sessions", EngineCapability.SESSIONS);
+        assertLacks(() -> cluster.session(7), "session 0x7", EngineCapability.SESSIONS);
+        assertLacks(cluster::znodes, "the tree of znodes", EngineCapability.ZNODES);
     }
 
     @Test
@@ -105,8 +104,8 @@ class LimitedEngineTest {
     @Test
     void scheduleNamesTheCapabilityThatTheEngineLacks() {
         FaultSchedule schedule = cluster.faults().schedule(1);
-        assertLacks(schedule::start, "KILL_LEADER in a schedule of faults", KafkaCapability.METADATA);
-        Cluster described = new Cluster(new LimitedEngine(Set.of(KafkaCapability.METADATA, NodeCapability.PAUSE)));
+        assertLacks(schedule::start, "KILL_LEADER in a schedule of faults", EngineCapability.METADATA);
+        Cluster described = new Cluster(new LimitedEngine(Set.of(EngineCapability.METADATA, NodeCapability.PAUSE)));
         assertLacks(
                 described.faults().schedule(1).with(FaultKind.PAUSE, FaultKind.SLOW_DISK)::start,
                 "SLOW_DISK in a schedule of faults",
@@ -115,26 +114,24 @@ class LimitedEngineTest {
                 described.faults().schedule(1).inOrder(FaultKind.SPLIT)::run,
                 "SPLIT in a schedule of faults",
                 NodeCapability.LINK_FAULTS);
-        Cluster watched = new Cluster(new LimitedEngine(Set.of(KafkaCapability.METADATA)));
+        Cluster watched = new Cluster(new LimitedEngine(Set.of(EngineCapability.METADATA)));
         assertLacks(watched.faults().schedule(1)::start, "KILL_LEADER in a schedule of faults", NodeCapability.KILL);
     }
 
     @Test
-    void publicCapabilitiesAreThoseOfTheEngines() {
+    void publicCapabilitiesIncludeThoseOfAllSystems() {
         assertThat(EngineCapability.values())
                 .extracting(EngineCapability::name)
-                .containsExactlyElementsOf(Stream.<Capability>concat(
-                                Stream.of(NodeCapability.values()), Stream.of(KafkaCapability.values()))
-                        .map(Capability::name)
-                        .toList());
+                .containsAll(
+                        Stream.of(NodeCapability.values()).map(Capability::name).toList());
         assertThat(cluster.supports(EngineCapability.KILL)).isTrue();
         assertThat(cluster.supports(EngineCapability.CHECK)).isFalse();
     }
 
     @Test
     void waitFailsAtOnceIfTheEngineCannotAnswer() {
-        assertLacks(() -> cluster.await().registered(broker), "registration of broker-1", KafkaCapability.METADATA);
-        assertLacks(() -> cluster.await().topic("orders").hasLeaders(), "topic orders", KafkaCapability.METADATA);
+        assertLacks(() -> cluster.await().registered(broker), "registration of broker-1", EngineCapability.METADATA);
+        assertLacks(() -> cluster.await().topic("orders").hasLeaders(), "topic orders", EngineCapability.METADATA);
     }
 
     @Test
@@ -144,7 +141,7 @@ class LimitedEngineTest {
                   broker-1   127.0.0.1:9091         up
                   broker-2   127.0.0.1:9092         up
                 """);
-        assertThat(new Cluster(new LimitedEngine(Set.of(KafkaCapability.GROUPS))).describe())
+        assertThat(new Cluster(new LimitedEngine(Set.of(EngineCapability.GROUPS))).describe())
                 .as("the lag of a group needs the metadata")
                 .isEqualTo(cluster.describe());
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.host.live.PortReservation;
+import io.embeddedcluster.world.ClusterStateException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.embeddedcluster.world.ClusterStateException;
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.WatchView.Kind;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -49,7 +49,9 @@ class SmallGuardsTest {
         try (Cluster one = withCertificates().start();
                 Cluster other = withCertificates().start()) {
             Properties wrongTrust = one.clientProperties();
-            wrongTrust.setProperty("ssl.truststore.location", other.trustedCertificate().orElseThrow().path());
+            wrongTrust.setProperty(
+                    "ssl.truststore.location",
+                    other.trustedCertificate().orElseThrow().path());
             Properties wrongKey = one.clientProperties();
             wrongKey.putAll(other.users().certificate("shop").kafkaProperties());
 

@@ -3,9 +3,9 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.fault.CertificateFaults;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -55,8 +55,8 @@ class TrustStoreTest {
     @Test
     void serverSendsItsWholeChainUpToTheCertificateInThePemFile() throws Exception {
         try (SSLSocket socket = connect(trusted());
-                InputStream pem =
-                        Files.newInputStream(Path.of(cluster.trustedCertificate().orElseThrow().pemPath()))) {
+                InputStream pem = Files.newInputStream(
+                        Path.of(cluster.trustedCertificate().orElseThrow().pemPath()))) {
             Certificate authority = CertificateFactory.getInstance("X.509").generateCertificate(pem);
             assertThat(socket.getSession().getPeerCertificates()).hasSize(2).endsWith(authority);
         }

@@ -1,6 +1,5 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;

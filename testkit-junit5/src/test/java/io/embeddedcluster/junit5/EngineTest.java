@@ -3,12 +3,12 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
 import io.embeddedcluster.support.Promises;
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.ClusterNode;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;

@@ -3,8 +3,8 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

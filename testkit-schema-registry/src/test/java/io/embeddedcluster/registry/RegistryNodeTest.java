@@ -8,8 +8,6 @@ import static io.embeddedcluster.registry.Rest.references;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SchemaRegistry;
@@ -17,6 +15,7 @@ import io.embeddedcluster.SchemaRegistry.SchemaType;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.NodeFaults;
 import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.World;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

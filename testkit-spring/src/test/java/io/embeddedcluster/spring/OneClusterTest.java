@@ -3,8 +3,8 @@ package io.embeddedcluster.spring;
 import static io.embeddedcluster.spring.SpringTest.failuresOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.junit5.ClusterExtension;
 import io.embeddedcluster.junit5.ClusterTemplate;

@@ -4,8 +4,8 @@ import static io.embeddedcluster.fault.KafkaRequest.METADATA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.junit5.ClusterResource;
 import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;

@@ -149,7 +149,8 @@ public final class KafkaOptions implements LaunchedSystem {
             }
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
-            lines.add("broker.tls.ca=" + path(cluster.trustedCertificate().orElseThrow().pemPath()));
+            lines.add("broker.tls.ca="
+                    + path(cluster.trustedCertificate().orElseThrow().pemPath()));
             if (security.stream()
                     .anyMatch(each -> cluster.listener(each).clientProperties().containsKey("ssl.keystore.location"))) {
                 lines.addAll(certificates(cluster));
@@ -190,7 +191,8 @@ public final class KafkaOptions implements LaunchedSystem {
             lines.add("cluster.id=" + cluster.clusterId());
         }
         if (!cluster.zooKeeperProperties().isEmpty()) {
-            lines.add("quorum.tls.ca=" + path(cluster.trustedCertificate().orElseThrow().pemPath()));
+            lines.add("quorum.tls.ca="
+                    + path(cluster.trustedCertificate().orElseThrow().pemPath()));
         }
 
         return lines;

@@ -3,13 +3,13 @@ package io.embeddedcluster.junit5.curator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

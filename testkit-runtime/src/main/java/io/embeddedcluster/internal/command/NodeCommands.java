@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.StringJoiner;
 import java.util.function.Consumer;

@@ -4,7 +4,6 @@ import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.internal.engine.Defects;
-import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.HttpEndpoint;
 import io.embeddedcluster.world.RunningCluster;

@@ -1,11 +1,11 @@
 package io.embeddedcluster.apache;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.effect.NothingComparedException;
+import io.embeddedcluster.world.ClusterStateException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;

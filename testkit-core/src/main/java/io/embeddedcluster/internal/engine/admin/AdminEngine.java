@@ -1,14 +1,14 @@
 package io.embeddedcluster.internal.engine.admin;
 
-import io.embeddedcluster.world.TrustedCertificate;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,17 +52,17 @@ public abstract class AdminEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public final NodeControl addBroker() {
-        throw lacks(KafkaCapability.ADD_BROKER);
+        throw lacks(EngineCapability.ADD_BROKER);
     }
 
     @Override
     public final QuorumNodeControl addQuorumNode() {
-        throw lacks(KafkaCapability.ADD_QUORUM_NODE);
+        throw lacks(EngineCapability.ADD_QUORUM_NODE);
     }
 
     @Override
     public final List<PushedMetrics> pushedMetrics() {
-        throw lacks(KafkaCapability.CLIENT_METRICS);
+        throw lacks(EngineCapability.CLIENT_METRICS);
     }
 
     /** {@return the exception for a call that needs a missing capability} */

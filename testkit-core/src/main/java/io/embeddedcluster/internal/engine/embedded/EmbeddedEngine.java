@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
-import io.embeddedcluster.world.TrustedCertificate;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
@@ -19,7 +18,6 @@ import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.Groups;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
@@ -30,7 +28,9 @@ import io.embeddedcluster.internal.engine.kafka.Transactions;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.SlotControl;
+import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.judge.check.ClusterCheck;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     static final Set<Capability> CAPABILITIES = Stream.<Capability>concat(
-                    Stream.of(NodeCapability.values()), Stream.of(KafkaCapability.values()))
+                    Stream.of(NodeCapability.values()), Stream.of(EngineCapability.values()))
             .collect(Collectors.toUnmodifiableSet());
 
     private final EmbeddedNodes running;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.existing;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -9,7 +10,6 @@ import io.embeddedcluster.internal.engine.admin.AdminEngine;
 import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import java.time.Duration;
@@ -138,7 +138,7 @@ final class ExistingEngine extends AdminEngine {
 
     @Override
     public Ensemble ensemble() {
-        throw lacks(KafkaCapability.ZOOKEEPER);
+        throw lacks(EngineCapability.ZOOKEEPER);
     }
 
     /** Deletes the topics of the test. */

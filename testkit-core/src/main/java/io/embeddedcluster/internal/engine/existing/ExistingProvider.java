@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.engine.existing;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.internal.config.PropertiesFile;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.EngineProvider;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,11 +21,11 @@ public final class ExistingProvider implements EngineProvider {
     static final String NAME = "existing";
 
     static final Set<Capability> CAPABILITIES = Set.of(
-            KafkaCapability.METADATA,
-            KafkaCapability.CREATE_TOPIC,
-            KafkaCapability.COMMITTED_RECORDS,
-            KafkaCapability.GROUPS,
-            KafkaCapability.TRANSACTIONS);
+            EngineCapability.METADATA,
+            EngineCapability.CREATE_TOPIC,
+            EngineCapability.COMMITTED_RECORDS,
+            EngineCapability.GROUPS,
+            EngineCapability.TRANSACTIONS);
 
     private static final String SERVERS = "embeddedcluster.bootstrap.servers";
     private static final String CLIENT_PROPERTIES = "embeddedcluster.client.properties";

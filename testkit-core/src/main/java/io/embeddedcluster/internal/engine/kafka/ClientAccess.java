@@ -1,8 +1,9 @@
 package io.embeddedcluster.internal.engine.kafka;
 
-import io.embeddedcluster.world.TrustedCertificate;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.internal.kafka.config.AuthorizerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -169,21 +170,21 @@ public record ClientAccess(
     }
 
     /** {@return what an engine must support for this access} */
-    Set<KafkaCapability> neededCapabilities(Map<String, String> brokerConfig) {
-        Set<KafkaCapability> needed = EnumSet.noneOf(KafkaCapability.class);
+    Set<EngineCapability> neededCapabilities(Map<String, String> brokerConfig) {
+        Set<EngineCapability> needed = EnumSet.noneOf(EngineCapability.class);
         if (!isOpen() || brokerConfig.keySet().stream().anyMatch(name -> name.endsWith(AuthorizerConfig.CLASS_NAME))) {
-            needed.add(KafkaCapability.SECURITY);
+            needed.add(EngineCapability.SECURITY);
         }
         if (!extraListeners.isEmpty()) {
-            needed.add(KafkaCapability.EXTRA_LISTENERS);
+            needed.add(EngineCapability.EXTRA_LISTENERS);
         }
         if (hasCertificates) {
-            needed.add(KafkaCapability.CLIENT_CERTIFICATES);
+            needed.add(EngineCapability.CLIENT_CERTIFICATES);
         }
         if (brokerConfig.entrySet().stream()
                 .anyMatch(config -> config.getKey().endsWith("sasl.enabled.mechanisms")
                         && config.getValue().contains("OAUTHBEARER"))) {
-            needed.add(KafkaCapability.TOKENS);
+            needed.add(EngineCapability.TOKENS);
         }
         return needed;
     }

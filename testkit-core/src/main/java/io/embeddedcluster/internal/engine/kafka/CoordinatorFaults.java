@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -15,7 +16,7 @@ public interface CoordinatorFaults {
     /** Ends the share sessions of a member at all running brokers, as a lost connection does. So its records are available again. */
     void endShareSessions(String groupId, String memberId);
 
-    /** Lets the locks of some members of a share group time out, and returns whether there was one; needs {@link KafkaCapability#SHARE_LOCKS}. */
+    /** Lets the locks of some members of a share group time out, and returns whether there was one; needs {@link EngineCapability#SHARE_LOCKS}. */
     default boolean endLocks(String groupId, Predicate<String> memberIds) {
         throw new IllegalStateException("the engine cannot end the locks of share groups");
     }

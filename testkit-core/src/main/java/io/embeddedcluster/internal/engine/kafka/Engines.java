@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.internal.config.JvmSettings;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
@@ -83,7 +84,7 @@ public final class Engines {
         List<EngineProvider> providers = providers();
         requireKnown(settings.keySet(), settingNames(providers));
         EngineProvider provider = provider(name, providers);
-        for (KafkaCapability needed : plan.access().neededCapabilities(plan.brokerConfig())) {
+        for (EngineCapability needed : plan.access().neededCapabilities(plan.brokerConfig())) {
             if (!provider.capabilities().contains(needed)) {
                 throw new IllegalArgumentException("security: "
                         + String.join(", ", plan.access().listeners())

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
-import io.embeddedcluster.world.TrustedCertificate;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.catalog.MessageCounts;
@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -122,16 +123,16 @@ public interface KafkaEngine extends Engine {
     /** {@return the metrics that clients pushed to the running brokers, oldest first} */
     List<PushedMetrics> pushedMetrics();
 
-    /** {@return what clients did; needs {@link KafkaCapability#HISTORY}} */
+    /** {@return what clients did; needs {@link EngineCapability#HISTORY}} */
     @Override
     default KafkaHistory history() {
-        require(KafkaCapability.HISTORY, "a history");
+        require(EngineCapability.HISTORY, "a history");
         throw new IllegalStateException("engine " + name() + " has the capability HISTORY, but no history");
     }
 
     @Override
     default boolean hasHistory() {
-        return capabilities().contains(KafkaCapability.HISTORY);
+        return capabilities().contains(EngineCapability.HISTORY);
     }
 
     @Override
@@ -140,7 +141,7 @@ public interface KafkaEngine extends Engine {
     }
 
     /**
-     * Plants a bug in all brokers; needs {@link KafkaCapability#PLANTED_BUGS}.
+     * Plants a bug in all brokers; needs {@link EngineCapability#PLANTED_BUGS}.
      *
      * @param description for the journal
      */
@@ -155,7 +156,7 @@ public interface KafkaEngine extends Engine {
     /** {@return the state of the quorum nodes, and the sessions of their clients} */
     Ensemble ensemble();
 
-    /** {@return the faults of groups and transactions; needs {@link KafkaCapability#COORDINATOR_FAULTS}} */
+    /** {@return the faults of groups and transactions; needs {@link EngineCapability#COORDINATOR_FAULTS}} */
     default CoordinatorFaults coordinatorFaults() {
         throw new IllegalStateException("engine " + name() + " has no faults of coordinators");
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,7 +9,7 @@ import java.util.Optional;
  *
  * @param startOffset the group has finished all earlier records; {@link #UNKNOWN} before the first fetch, or if no broker can report it
  * @param lag the number of offsets that the group has not finished; {@link #UNKNOWN} if no broker can report it
- * @param ranges the records from the start offset on that the group has got, sorted; empty without {@link KafkaCapability#SHARE_LOCKS}
+ * @param ranges the records from the start offset on that the group has got, sorted; empty without {@link EngineCapability#SHARE_LOCKS}
  */
 public record SharePartitionState(String topic, int partition, long startOffset, long lag, List<Range> ranges) {
     /** Stands for an unknown number. */

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.engine.real;
 
-import io.embeddedcluster.world.TrustedCertificate;
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.effect.MessageSources;
@@ -15,7 +15,6 @@ import io.embeddedcluster.internal.engine.kafka.ClientUsers;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.SlotControl;
@@ -24,6 +23,7 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.internal.judge.check.ClusterCheck;
 import io.embeddedcluster.internal.judge.promise.TopicDeletionAsked;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +45,14 @@ final class RealKafkaEngine extends AdminEngine {
             NodeCapability.REQUEST_FAULTS,
             NodeCapability.CERTIFICATE_FAULTS,
             NodeCapability.CHECK,
-            KafkaCapability.SECURITY,
-            KafkaCapability.METADATA,
-            KafkaCapability.CREATE_TOPIC,
-            KafkaCapability.COMMITTED_RECORDS,
-            KafkaCapability.GROUPS,
-            KafkaCapability.TRANSACTIONS,
-            KafkaCapability.COORDINATOR_FAULTS,
-            KafkaCapability.QUORUM_ROLES);
+            EngineCapability.SECURITY,
+            EngineCapability.METADATA,
+            EngineCapability.CREATE_TOPIC,
+            EngineCapability.COMMITTED_RECORDS,
+            EngineCapability.GROUPS,
+            EngineCapability.TRANSACTIONS,
+            EngineCapability.COORDINATOR_FAULTS,
+            EngineCapability.QUORUM_ROLES);
 
     private final String name;
     private final Set<Capability> capabilities;
@@ -100,7 +100,8 @@ final class RealKafkaEngine extends AdminEngine {
     /** The quorum is not part of this cluster, but clients can connect to it. */
     private static Set<Capability> capabilitiesOnZooKeeper() {
         return capabilitiesOnThisMachine().stream()
-                .map(capability -> capability == KafkaCapability.QUORUM_ROLES ? KafkaCapability.ZOOKEEPER : capability)
+                .map(capability ->
+                        capability == EngineCapability.QUORUM_ROLES ? EngineCapability.ZOOKEEPER : capability)
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.internal.engine.admin.AdminSecurity;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClientTokens;
 import io.embeddedcluster.internal.engine.kafka.ClientUsers;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.UserCertificate;
 import io.embeddedcluster.internal.kafka.login.JaasConfig;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
@@ -105,6 +105,6 @@ final class RealUsers implements ClientUsers {
     @Override
     public UserCertificate certificate(String name, UserCertificate.Kind kind) {
         throw new IllegalStateException("the users have no certificates (expected: an engine with the capability "
-                + KafkaCapability.CLIENT_CERTIFICATES + ")");
+                + EngineCapability.CLIENT_CERTIFICATES + ")");
     }
 }

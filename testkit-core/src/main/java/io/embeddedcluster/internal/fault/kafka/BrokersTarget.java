@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.Faults;
@@ -8,7 +9,6 @@ import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata.Partition;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata.Topic;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import io.embeddedcluster.internal.fault.ActiveFaults;
@@ -43,12 +43,12 @@ final class BrokersTarget extends KafkaTarget {
 
     @Override
     protected List<Capability> needs(FaultKind kind) {
-        List<Capability> needed = new ArrayList<>(List.of(KafkaCapability.METADATA));
+        List<Capability> needed = new ArrayList<>(List.of(EngineCapability.METADATA));
         needed.addAll(super.needs(kind));
         if (kind == FaultKind.KILL_CONTROLLER) {
-            needed.add(KafkaCapability.CONTROLLER);
+            needed.add(EngineCapability.CONTROLLER);
         } else if (kind == FaultKind.KILL_QUORUM_LEADER) {
-            needed.add(KafkaCapability.QUORUM_ROLES);
+            needed.add(EngineCapability.QUORUM_ROLES);
         }
         return needed;
     }
@@ -99,7 +99,7 @@ final class BrokersTarget extends KafkaTarget {
      */
     @Override
     public boolean hasRecovered() {
-        kafka.require(KafkaCapability.METADATA, "a wait until the brokers have recovered");
+        kafka.require(EngineCapability.METADATA, "a wait until the brokers have recovered");
         return super.hasRecovered()
                 && nodes.brokers().stream().allMatch(broker -> kafka.topics().isSettled(broker.id()))
                 && kafka.topics()

@@ -2,13 +2,13 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
@@ -39,7 +39,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     List<FaultType> all() {
         return Stream.concat(
                         ofCoordinators(),
-                        engine.capabilities().contains(KafkaCapability.SHARE_LOCKS) ? ofLocks() : Stream.empty())
+                        engine.capabilities().contains(EngineCapability.SHARE_LOCKS) ? ofLocks() : Stream.empty())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
@@ -8,7 +9,6 @@ import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
@@ -44,7 +44,7 @@ final class KafkaAdapter extends SystemAdapter {
         this.faults = faults;
     }
 
-    private boolean can(KafkaCapability capability) {
+    private boolean can(EngineCapability capability) {
         return engine.capabilities().contains(capability);
     }
 
@@ -64,7 +64,7 @@ final class KafkaAdapter extends SystemAdapter {
                     .ifPresent(registry -> properties.putAll(registry.clientSettings(
                             addresses(nodes.registry().stream().toList(), ports))));
         }
-        if (can(KafkaCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
+        if (can(EngineCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
             properties.put("quorum.connect", addresses(nodes.quorum(), ports));
         }
         return properties;
@@ -85,7 +85,7 @@ final class KafkaAdapter extends SystemAdapter {
                     nodes.brokers().stream().map(ClusterNode::address).collect(Collectors.joining(",")));
             properties.putAll(engine.registrySettings());
         }
-        if (can(KafkaCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
+        if (can(EngineCapability.ZOOKEEPER) && !nodes.quorum().isEmpty()) {
             properties.put(
                     "quorum.connect",
                     nodes.quorum().stream().map(ClusterNode::address).collect(Collectors.joining(",")));
@@ -113,13 +113,13 @@ final class KafkaAdapter extends SystemAdapter {
         if (!nodes.brokers().isEmpty()) {
             faultTypes.addAll(new ProduceFaultTypes(nodes, engine, faults).all());
         }
-        if (!nodes.brokers().isEmpty() && can(KafkaCapability.COORDINATOR_FAULTS)) {
+        if (!nodes.brokers().isEmpty() && can(EngineCapability.COORDINATOR_FAULTS)) {
             faultTypes.addAll(faults.ofCoordinators().all());
         }
         if (!nodes.brokers().isEmpty() && engine.hasHistory()) {
             faultTypes.add(retention());
         }
-        if (can(KafkaCapability.SESSION_FAULTS)) {
+        if (can(EngineCapability.SESSION_FAULTS)) {
             faultTypes.addAll(
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());
         }
@@ -154,7 +154,7 @@ final class KafkaAdapter extends SystemAdapter {
 
     @Override
     public void expire(EdgeRequest request) {
-        if (can(KafkaCapability.COORDINATOR_FAULTS)) {
+        if (can(EngineCapability.COORDINATOR_FAULTS)) {
             request.named(TRANSACTION).forEach(engine.coordinatorFaults()::timeOut);
             if (request.api().startsWith("SHARE_")) {
                 request.named(KafkaTraffic.GROUP)
@@ -163,14 +163,14 @@ final class KafkaAdapter extends SystemAdapter {
             request.named(KafkaTraffic.GROUP)
                     .forEach(group -> engine.coordinatorFaults().expel(group, request.member()::equals));
         }
-        if (request.session() != 0 && can(KafkaCapability.SESSION_FAULTS)) {
+        if (request.session() != 0 && can(EngineCapability.SESSION_FAULTS)) {
             SessionFaultTypes.expire(engine.ensemble(), request.session());
         }
     }
 
     @Override
     public void expireClientsBut(Set<String> clientIds) {
-        if (can(KafkaCapability.COORDINATOR_FAULTS) && !nodes.brokers().isEmpty()) {
+        if (can(EngineCapability.COORDINATOR_FAULTS) && !nodes.brokers().isEmpty()) {
             faults.ofCoordinators().openTransactions().forEach(engine.coordinatorFaults()::timeOut);
             groups().forEach(group -> group.members().stream()
                     .filter(member -> !clientIds.contains(member.clientId()))
@@ -186,7 +186,7 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     private List<GroupState> groups() {
-        return can(KafkaCapability.GROUPS) && !nodes.brokers().isEmpty()
+        return can(EngineCapability.GROUPS) && !nodes.brokers().isEmpty()
                 ? engine.groups().groups()
                 : List.of();
     }
@@ -194,7 +194,7 @@ final class KafkaAdapter extends SystemAdapter {
     @Override
     public int population() {
         return groups().stream().mapToInt(group -> group.members().size()).sum()
-                + (can(KafkaCapability.SESSIONS) ? engine.ensemble().sessions().size() : 0);
+                + (can(EngineCapability.SESSIONS) ? engine.ensemble().sessions().size() : 0);
     }
 
     @Override
@@ -222,7 +222,7 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     private List<String> endedSessions() {
-        if (!can(KafkaCapability.SESSIONS)
+        if (!can(EngineCapability.SESSIONS)
                 || !engine.hasHistory()
                 || !engine.history().isRecording()) {
             return List.of();

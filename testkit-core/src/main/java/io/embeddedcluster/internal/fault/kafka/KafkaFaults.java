@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.DiskFaults;
 import io.embeddedcluster.fault.Event;
@@ -12,7 +13,6 @@ import io.embeddedcluster.fault.Reaction;
 import io.embeddedcluster.fault.TransactionFaults;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.fault.ActiveFaults;
@@ -138,7 +138,7 @@ public class KafkaFaults extends FaultInjector implements Faults {
     @Override
     public Fault plant(BrokerBug bug) {
         String description = "planted bug " + Objects.requireNonNull(bug, "bug");
-        active.require(KafkaCapability.PLANTED_BUGS, description);
+        active.require(EngineCapability.PLANTED_BUGS, description);
         requireBrokers(engine);
         return active.addUnlisted(description, engine.plant(bug, description));
     }

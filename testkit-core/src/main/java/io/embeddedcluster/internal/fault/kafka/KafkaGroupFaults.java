@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.GroupFaults;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
 record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId) implements GroupFaults {
 
     private CoordinatorFaults coordinator() {
-        active.require(KafkaCapability.COORDINATOR_FAULTS, "a fault of group " + groupId);
+        active.require(EngineCapability.COORDINATOR_FAULTS, "a fault of group " + groupId);
         return engine.coordinatorFaults();
     }
 
@@ -67,7 +67,7 @@ record KafkaGroupFaults(KafkaEngine engine, ActiveFaults active, String groupId)
 
     @Override
     public void endLocks() {
-        active.require(KafkaCapability.SHARE_LOCKS, "ending the locks of group " + groupId);
+        active.require(EngineCapability.SHARE_LOCKS, "ending the locks of group " + groupId);
         if (!coordinator().endLocks(groupId, memberId -> true)) {
             throw new IllegalStateException(
                     "no member of group " + groupId

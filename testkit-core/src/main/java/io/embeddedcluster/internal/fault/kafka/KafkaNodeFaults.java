@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.KafkaRequestFaults;
 import io.embeddedcluster.fault.MessageFaults;
@@ -9,7 +10,6 @@ import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
 import io.embeddedcluster.fault.ZooKeeperRequest;
 import io.embeddedcluster.fault.ZooKeeperRequestFaults;
 import io.embeddedcluster.internal.engine.NodeControl;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.fault.ActiveFaults;
@@ -35,7 +35,7 @@ final class KafkaNodeFaults extends NodeInjector implements NodeFaults {
 
     @Override
     public ZooKeeperRequestFaults request(ZooKeeperRequest request) {
-        engine.require(KafkaCapability.ZOOKEEPER, "a fault on " + request + " requests of ZooKeeper clients");
+        engine.require(EngineCapability.ZOOKEEPER, "a fault on " + request + " requests of ZooKeeper clients");
         requireAll(engine.quorum(), "quorum node");
         return new ZooKeeperRequests(request, requests(request.name(), ZooKeeperRequests.operations(request)));
     }
@@ -48,7 +48,7 @@ final class KafkaNodeFaults extends NodeInjector implements NodeFaults {
 
     @Override
     public MessageFaults watchEvents() {
-        engine.require(KafkaCapability.ZOOKEEPER, "a fault on watch events");
+        engine.require(EngineCapability.ZOOKEEPER, "a fault on watch events");
         requireAll(engine.quorum(), "quorum node");
         return messages();
     }

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -1,17 +1,15 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.engine.Capability;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 
 /** The part of a schedule that is the same for brokers and for an ensemble without brokers. */
 abstract class KafkaTarget extends ChaosTarget {
@@ -29,8 +27,8 @@ abstract class KafkaTarget extends ChaosTarget {
     protected final List<Capability> needs(ApplicationFault kind) {
         return switch (kind) {
             case ANY, EXPEL_MEMBER, ADD_MEMBER, TIME_OUT_TRANSACTION, FENCE_PRODUCER ->
-                kafka.brokers().isEmpty() ? super.needs(kind) : List.of(KafkaCapability.COORDINATOR_FAULTS);
-            case EXPIRE_SESSION -> List.of(KafkaCapability.SESSION_FAULTS);
+                kafka.brokers().isEmpty() ? super.needs(kind) : List.of(EngineCapability.COORDINATOR_FAULTS);
+            case EXPIRE_SESSION -> List.of(EngineCapability.SESSION_FAULTS);
             default -> super.needs(kind);
         };
     }

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.TransactionFaults;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 
@@ -10,7 +10,7 @@ import io.embeddedcluster.internal.fault.ActiveFaults;
 record KafkaTransactionFaults(KafkaEngine engine, ActiveFaults active, String id) implements TransactionFaults {
 
     private CoordinatorFaults coordinator() {
-        active.require(KafkaCapability.COORDINATOR_FAULTS, "a fault of transactional id " + id);
+        active.require(EngineCapability.COORDINATOR_FAULTS, "a fault of transactional id " + id);
         return engine.coordinatorFaults();
     }
 

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.LEAVES_NO_TRACE;
 import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 
+import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.Faults;
@@ -11,7 +12,6 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
-import io.embeddedcluster.internal.engine.kafka.KafkaCapability;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record ProduceFaultTypes(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
         List<FaultType> all = new ArrayList<>(List.of(refusal()));
         if (nodes.brokers().size() > 1
                 && engine.capabilities()
-                        .containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART, KafkaCapability.METADATA))) {
+                        .containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART, EngineCapability.METADATA))) {
             all.add(FaultType.before(
                             "lose-leader",
                             2,

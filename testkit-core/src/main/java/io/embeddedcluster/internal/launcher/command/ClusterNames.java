@@ -5,8 +5,6 @@ import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.command.NodeNames;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.launcher.command;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.command.CommandTable;
 import java.util.List;
 import java.util.StringJoiner;

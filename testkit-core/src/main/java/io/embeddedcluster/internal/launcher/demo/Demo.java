@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.launcher.demo;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.PartitionView;
@@ -12,6 +11,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.command.ReportFile;
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -96,7 +96,9 @@ class KcatTest {
                 .start()) {
             String[] login = {
                 "-X", "security.protocol=sasl_ssl",
-                "-X", "ssl.ca.location=" + cluster.trustedCertificate().orElseThrow().pemPath(),
+                "-X",
+                        "ssl.ca.location="
+                                + cluster.trustedCertificate().orElseThrow().pemPath(),
                 "-X", "sasl.mechanism=" + mechanism,
                 "-X", "sasl.username=orders",
                 "-X", "sasl.password=secret"

@@ -95,8 +95,9 @@ class SecuredForeignClientsTest {
             builder.kafkaVersion("3.9"); // later brokers refuse SCRAM logins of librdkafka before 2.6.1
         }
         try (Cluster cluster = builder.start()) {
-            String authority =
-                    protocol.name().endsWith("SSL") ? cluster.trustedCertificate().orElseThrow().pemPath() : NONE;
+            String authority = protocol.name().endsWith("SSL")
+                    ? cluster.trustedCertificate().orElseThrow().pemPath()
+                    : NONE;
             List<String> command = new ArrayList<>(program);
             command.addAll(List.of(cluster.bootstrapServers(), protocol.name(), authority, mechanism, "orders"));
             command.addAll(mechanism.equals(OAUTHBEARER) ? forOAuth.apply(cluster) : List.of(PASSWORD));

@@ -3,13 +3,13 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
 import io.embeddedcluster.parity.fixture.RealKraft;
+import io.embeddedcluster.world.ClusterStateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
@@ -18,6 +17,7 @@ import io.embeddedcluster.junit5.ClientConfig;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.parity.client.OfferedVersions;
+import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import java.util.List;

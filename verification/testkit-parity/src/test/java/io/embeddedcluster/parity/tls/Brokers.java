@@ -1,6 +1,5 @@
 package io.embeddedcluster.parity.tls;
 
-import io.embeddedcluster.world.TrustedCertificate;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.fault.CertificateFaults;
@@ -8,6 +7,7 @@ import io.embeddedcluster.internal.host.live.certificate.CertificateAuthority;
 import io.embeddedcluster.internal.host.live.certificate.KeyStoreFile;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.parity.fixture.RealKraft;
+import io.embeddedcluster.world.TrustedCertificate;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -173,7 +173,9 @@ final class Brokers implements AutoCloseable {
 
     /** {@return what the clients of one of our clusters trust; that of another cluster if the port has no TLS} */
     TrustedCertificate trustStore(Port port) {
-        return ours(port.protocol.name().endsWith("SSL") ? port : Port.TLS).trustedCertificate().orElseThrow();
+        return ours(port.protocol.name().endsWith("SSL") ? port : Port.TLS)
+                .trustedCertificate()
+                .orElseThrow();
     }
 
     String realTrustStore() {
