@@ -127,12 +127,7 @@ public final class Cluster implements RunningCluster {
         return engine.trustedCertificate();
     }
 
-    /**
-     * Returns the settings with which a ZooKeeper client uses TLS: properties of its {@code ZKClientConfig}, or system properties. The
-     * client needs Netty on its class path.
-     *
-     * @return no settings if the quorum nodes accept no TLS
-     */
+    /** {@return the {@code ZKClientConfig} properties for TLS, which needs Netty in the client; none if the quorum nodes accept no TLS} */
     public Map<String, String> zooKeeperProperties() {
         return engine.zooKeeperSettings();
     }

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.fault;
 
-import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
@@ -8,6 +7,7 @@ import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
+import io.embeddedcluster.internal.engine.Polling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,8 +186,7 @@ public record SeededSchedule(
                     + DurationText.of(every) + ", after which the first fault comes)");
         }
         try (Fault running = start()) {
-            boolean unusedClosed =
-                    Polling.await("the schedule is over", during, () -> !running.isActive());
+            boolean unusedClosed = Polling.await("the schedule is over", during, () -> !running.isActive());
         }
     }
 

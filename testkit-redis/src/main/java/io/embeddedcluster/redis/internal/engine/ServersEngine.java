@@ -82,8 +82,8 @@ public abstract class ServersEngine extends LiveEngine {
                     "redis.sentinels", String.join(",", addresses.subList(plan.serverCount(), addresses.size())));
             properties.put("redis.sentinel.master", plan.sentinels().masterName());
         }
-        trustStore.ifPresent(
-                file -> properties.put("redis.tls.ca", file.certificate().pemPath().replace('\\', '/')));
+        trustStore.ifPresent(file ->
+                properties.put("redis.tls.ca", file.certificate().pemPath().replace('\\', '/')));
         return properties;
     }
 
