@@ -35,7 +35,7 @@ record OperationTable(List<String> names, List<Long> numbers, List<String> detai
             }
             numbers.add(each.beginMicros() - previousMicros);
             numbers.add(each.endMicros() - each.beginMicros());
-            details.add(JsonWriter.cut(each.detail(), MAX_DETAIL_CHARS));
+            details.add(Picture.cut(each.detail(), MAX_DETAIL_CHARS));
             previousMicros = each.beginMicros();
         }
         return new OperationTable(List.copyOf(indexes.keySet()), numbers, details);

@@ -1,6 +1,11 @@
 package io.embeddedcluster.internal.report;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 import io.embeddedcluster.internal.report.RunReader.Depth;
+import io.embeddedcluster.internal.text.Secrets;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,6 +26,15 @@ public record Picture(String packed) implements Serializable {
 
     /** Stands for a run that has no picture. */
     public static final Picture NONE = new Picture("");
+
+    /** Longer texts are cut. The limit leaves room for the message of a failed check. */
+    private static final int MAX_TEXT_CHARS = 20_000;
+
+    private static final Gson GSON = new GsonBuilder()
+            .registerTypeAdapter(String.class, (JsonSerializer<String>)
+                    (text, type, context) -> new JsonPrimitive(cut(Secrets.hide(text), MAX_TEXT_CHARS)))
+            .disableHtmlEscaping()
+            .create();
 
     /** {@return the picture of a run without faults} */
     public static Picture withoutFaults(String test, Timeline timeline) {
@@ -50,15 +64,19 @@ public record Picture(String packed) implements Serializable {
         }
     }
 
-    /** {@return facts in the form that the scripts of a page read} */
+    /** {@return facts in the form that the scripts of a page read, without secrets} */
     public static String pack(Record facts) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer json =
                 new BufferedWriter(new OutputStreamWriter(new GZIPOutputStream(packed), StandardCharsets.UTF_8))) {
-            new JsonWriter(json).write(facts);
+            GSON.toJson(facts, json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return Base64.getEncoder().encodeToString(packed.toByteArray());
+    }
+
+    static String cut(String text, int maxChars) {
+        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "…";
     }
 }

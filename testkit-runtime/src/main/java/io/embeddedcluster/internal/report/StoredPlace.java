@@ -31,7 +31,7 @@ record StoredPlace(String name, int count, List<String> values) {
 
     private static List<String> cut(List<String> values) {
         return values.stream()
-                .map(value -> JsonWriter.cut(value, OperationTable.MAX_DETAIL_CHARS))
+                .map(value -> Picture.cut(value, OperationTable.MAX_DETAIL_CHARS))
                 .toList();
     }
 }
