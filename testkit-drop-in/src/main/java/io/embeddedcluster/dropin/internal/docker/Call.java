@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin.internal.docker;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.embeddedcluster.internal.host.live.http.UrlQuery;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
@@ -40,8 +39,7 @@ final class Call {
     }
 
     static Optional<String> parameter(Request request, String name) {
-        Matcher value = Pattern.compile("[?&]" + name + "=([^&]*)").matcher(request.path());
-        return value.find() ? Optional.of(URLDecoder.decode(value.group(1), StandardCharsets.UTF_8)) : Optional.empty();
+        return Optional.ofNullable(UrlQuery.of(request.path()).get(name)).map(values -> values.get(0));
     }
 
     Optional<String> parameter(String name) {

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.host.live;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
+import io.embeddedcluster.internal.host.live.http.UrlQuery;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -16,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -73,23 +73,15 @@ public final class HttpEndpoint implements AutoCloseable {
         public List<String> segments() {
             return Arrays.stream(target.getRawPath().split("/"))
                     .skip(1)
-                    .map(segment -> decode(segment.replace("+", "%2B")))
+                    .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
                     .toList();
         }
 
         /** {@return the first value of each parameter of the query, decoded} */
         public Map<String, String> query() {
             Map<String, String> parameters = new TreeMap<>();
-            for (String parameter :
-                    Objects.requireNonNullElse(target.getRawQuery(), "").split("&", -1)) {
-                String[] both = parameter.split("=", 2);
-                parameters.putIfAbsent(decode(both[0]), both.length == 2 ? decode(both[1]) : "");
-            }
+            UrlQuery.of(target.toString()).forEach((name, values) -> parameters.put(name, values.get(0)));
             return parameters;
-        }
-
-        private static String decode(String text) {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
         }
 
         /** {@return the header that names the client's program; empty if there is none} */

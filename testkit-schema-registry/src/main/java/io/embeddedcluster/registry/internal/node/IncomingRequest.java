@@ -2,6 +2,7 @@ package io.embeddedcluster.registry.internal.node;
 
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import io.embeddedcluster.internal.host.live.http.HttpReader;
+import io.embeddedcluster.internal.host.live.http.UrlQuery;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import io.embeddedcluster.registry.internal.api.Request;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
@@ -10,11 +11,8 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Collects the bytes of one HTTP request. Each method throws a {@link RegistryException} for a request that the registry refuses. */
@@ -70,37 +68,22 @@ final class IncomingRequest {
                     "Content-Type: " + head.header("content-type") + " (expected: " + RegistryConnection.MEDIA_TYPE
                             + ")");
         }
-        String[] target = head.target().split("\\?", 2);
         try {
             // Only a query has a plus for a space.
             List<String> path = Pattern.compile("/")
-                    .splitAsStream(target[0])
+                    .splitAsStream(head.target().split("\\?", 2)[0])
                     .dropWhile(String::isEmpty)
-                    .map(segment -> unescape(segment.replace("+", "%2B")))
+                    .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
                     .toList();
             return new Request(
                     head.method(),
                     path,
-                    query(target.length > 1 ? target[1] : ""),
+                    UrlQuery.of(head.target()),
                     StandardCharsets.UTF_8.newDecoder().decode(body.waiting()).toString());
         } catch (IllegalArgumentException | CharacterCodingException malformed) {
             throw new RegistryException(
                     Code.BAD_REQUEST,
                     "Malformed request " + head.target() + " (expected: valid escapes, and a body in UTF-8)");
         }
-    }
-
-    private static Map<String, List<String>> query(String text) {
-        Map<String, List<String>> query = new TreeMap<>();
-        for (String pair : text.split("&", -1)) {
-            String[] parts = pair.split("=", 2);
-            query.computeIfAbsent(unescape(parts[0]), first -> new ArrayList<>())
-                    .add(parts.length > 1 ? unescape(parts[1]) : "");
-        }
-        return query;
-    }
-
-    private static String unescape(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 }

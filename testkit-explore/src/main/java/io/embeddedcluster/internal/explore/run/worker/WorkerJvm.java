@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,7 +57,7 @@ public final class WorkerJvm {
 
     private void read() {
         Messages messages = new Messages();
-        try (BufferedReader pipe = process.inputReader(StandardCharsets.ISO_8859_1)) {
+        try (BufferedReader pipe = process.inputReader(Charset.defaultCharset())) {
             for (String line = pipe.readLine(); line != null; line = pipe.readLine()) {
                 messages.read(line, this::addOutput, this::receive);
             }
@@ -97,9 +96,7 @@ public final class WorkerJvm {
     /** {@return the last lines that the worker has printed since its last order} */
     public List<String> output() {
         synchronized (output) {
-            return output.stream()
-                    .map(line -> new String(line.getBytes(StandardCharsets.ISO_8859_1), Charset.defaultCharset()))
-                    .toList();
+            return List.copyOf(output);
         }
     }
 
