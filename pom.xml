@@ -125,7 +125,7 @@
     <!-- The classes that the jar contains and the tests run. A module with the build step "link" names the result of this step. -->
     <published.classes>${project.build.outputDirectory}</published.classes>
     <!-- The libraries that testkit-libraries has under other names. The build step "link" makes a module use these names. -->
-    <private.packages>io.netty,com.google.gson,com.google.re2j</private.packages>
+    <private.packages>io.netty,com.google.gson,com.google.re2j,org.objectweb.asm</private.packages>
 
     <!-- classfile: ZooKeeper's jar names annotations that it does not bring. -->
     <compiler.lint>-Xlint:all,-processing,-requires-automatic,-exports,-classfile</compiler.lint>
@@ -156,6 +156,13 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-bom</artifactId>
+        <version>${asm.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -470,6 +477,7 @@
                   <excludes>
                     <exclude>io.netty:*</exclude>
                     <exclude>com.google.*:*</exclude>
+                    <exclude>org.ow2.asm:*</exclude>
                   </excludes>
                 </artifactSet>
                 <filters>

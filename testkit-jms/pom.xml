@@ -19,7 +19,7 @@
     <standalone.jar>testkit-jms-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.jms.internal.launcher.Main</standalone.main>
     <!-- In this module, Netty is the Netty of Artemis. -->
-    <private.packages>com.google.gson,com.google.re2j</private.packages>
+    <private.packages>com.google.gson,com.google.re2j,org.objectweb.asm</private.packages>
   </properties>
 
   <dependencies>

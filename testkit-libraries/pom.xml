@@ -11,7 +11,7 @@
   </parent>
   <artifactId>testkit-libraries</artifactId>
   <name>testkit-libraries</name>
-  <description>Netty, Gson and RE2/J in packages of the testkit, so that they never meet the user's own versions.</description>
+  <description>Netty, Gson, RE2/J and ASM in packages of the testkit, so that they never meet the user's own versions.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -35,6 +35,10 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
     </dependency>
   </dependencies>
 

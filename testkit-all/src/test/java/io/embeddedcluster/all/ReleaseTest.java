@@ -33,6 +33,7 @@ class ReleaseTest {
             Map.entry(SHADED + "io/netty/", "netty-"),
             Map.entry(SHADED + "com/google/gson/", "gson-"),
             Map.entry(SHADED + "com/google/re2j/", "re2j-"),
+            Map.entry(SHADED + "org/objectweb/asm/", "asm-"),
             Map.entry("com/badlogic/gdx/jnigen/", "jnigen-"),
             Map.entry("com/github/luben/zstd/", "zstd-jni-"),
             Map.entry("net/jpountz/", "lz4-java-"),

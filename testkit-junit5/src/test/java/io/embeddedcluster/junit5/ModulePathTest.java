@@ -84,7 +84,7 @@ class ModulePathTest {
     private static final boolean IS_RELOCATED =
             Cluster.class.getResource("Cluster.class").getProtocol().equals("jar");
 
-    private static final Pattern ORIGINALS = Pattern.compile("(netty|gson|re2j).*\\.jar");
+    private static final Pattern ORIGINALS = Pattern.compile("(netty|gson|re2j|asm).*\\.jar");
 
     @TempDir
     private Path directory;
@@ -124,7 +124,7 @@ class ModulePathTest {
                         "--module-path",
                         modules.toString(),
                         "--add-modules",
-                        "org.junit.jupiter.engine" + (IS_RELOCATED ? "" : ",com.google.gson"),
+                        "org.junit.jupiter.engine" + (IS_RELOCATED ? "" : ",com.google.gson,org.objectweb.asm.commons"),
                         "--module",
                         "app/app.Main")
                 .redirectErrorStream(true)

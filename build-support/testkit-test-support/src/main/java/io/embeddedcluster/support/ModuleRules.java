@@ -72,7 +72,7 @@ public abstract class ModuleRules {
     private static final int LONGEST_FILE_LINES = 500;
     private static final int MOST_FILES_OF_A_PACKAGE = 50;
     private static final DescribedPredicate<JavaClass> PRIVATE_LIBRARIES =
-            resideInAnyPackage("..io.netty..", "..com.google.gson..", "..com.google.re2j..");
+            resideInAnyPackage("..io.netty..", "..com.google.gson..", "..com.google.re2j..", "..org.objectweb.asm..");
     private static final Pattern RECORDED_KIND =
             Pattern.compile("record(?:ByTest)?\\(\\s*(?:[\\w.()\"]+,\\s*)?\"(?!cluster\")([a-z-]+)\",");
 

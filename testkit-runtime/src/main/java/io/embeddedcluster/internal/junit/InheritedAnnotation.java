@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.junit;
 
-import io.embeddedcluster.internal.source.WrittenAttributes;
+import io.embeddedcluster.internal.source.ClassFile;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -102,8 +102,8 @@ public final class InheritedAnnotation<A extends Annotation> {
 
     private Written read(Source source) {
         try {
-            Set<String> names =
-                    new HashSet<>(WrittenAttributes.of(source.element(), type).get(source.index()));
+            Set<String> names = new HashSet<>(
+                    ClassFile.writtenAttributes(source.element(), type).get(source.index()));
             if (place instanceof Method || names.stream().anyMatch(LIFETIME::contains)) {
                 names.addAll(LIFETIME);
             }

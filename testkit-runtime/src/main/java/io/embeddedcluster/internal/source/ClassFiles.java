@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.source;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Reads the class files of a test, and of all classes of the test sources that these files name. */
 final class ClassFiles {
@@ -16,7 +17,7 @@ final class ClassFiles {
         boolean hasMainSources = false;
         try {
             for (int index = 0; index < classes.size() && index < MOST_CLASSES; index++) {
-                List<String> names = ConstantPool.of(classes.get(index)).classNames();
+                Set<String> names = ClassFile.of(classes.get(index)).classNames();
                 hasMainSources |= names.stream().anyMatch(code::isOfMainSources);
                 names.stream()
                         .filter(code::isOfTestSources)

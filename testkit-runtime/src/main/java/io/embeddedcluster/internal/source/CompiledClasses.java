@@ -39,7 +39,7 @@ final class CompiledClasses {
 
     private static boolean usesTestLibrary(Path file) {
         try {
-            return ConstantPool.of(Files.readAllBytes(file)).classNames().stream()
+            return ClassFile.of(Files.readAllBytes(file)).classNames().stream()
                     .anyMatch(name -> TEST_LIBRARIES.stream().anyMatch(name::startsWith));
         } catch (IOException unreadable) {
             return false;

@@ -55,9 +55,9 @@ public final class FaultCalls {
         List<Class<?>> classes = new ArrayList<>(List.of(test));
         for (int index = 0; index < classes.size(); index++) {
             Class<?> type = classes.get(index);
-            ConstantPool pool = ConstantPool.of(type);
-            if (pool.classNames().stream().anyMatch(TYPES::contains)
-                    || pool.members().stream().anyMatch(FaultCalls::injects)) {
+            ClassFile file = ClassFile.of(type);
+            if (file.classNames().stream().anyMatch(TYPES::contains)
+                    || file.members().stream().anyMatch(FaultCalls::injects)) {
                 return true;
             }
             Stream<String> others = Stream.of(
@@ -65,7 +65,7 @@ public final class FaultCalls {
                             Stream.of(type.getAnnotations())
                                     .map(annotation ->
                                             annotation.annotationType().getName()),
-                            pool.members().stream().map(ConstantPool.Member::owner)) // also the superclass
+                            file.members().stream().map(ClassFile.Member::owner)) // also the superclass
                     .flatMap(names -> names);
             others.filter(code::isOfTestSources)
                     .flatMap(name -> code.load(name).stream())
@@ -75,7 +75,7 @@ public final class FaultCalls {
         return false;
     }
 
-    private static boolean injects(ConstantPool.Member member) {
+    private static boolean injects(ClassFile.Member member) {
         return member.owner().startsWith(TESTKIT)
                 && (METHODS.contains(member.name()) || member.owner().endsWith("Faults"));
     }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.source;
 
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.ClassWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -218,17 +220,17 @@ class ProjectTest {
         }
     }
 
-    private void add(String place, String className, String constant) throws IOException {
+    private void add(String place, String className, String annotation) throws IOException {
         String file = className.replace('.', '/') + ".class";
         if (place.endsWith(".jar")) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
                 jar.putNextEntry(new ZipEntry(file));
-                jar.write(classFile(className, constant));
+                jar.write(classFile(className, annotation));
             }
             write(place, bytes.toByteArray());
         } else {
-            write(place + "/" + file, classFile(className, constant));
+            write(place + "/" + file, classFile(className, annotation));
         }
         classPath.add(root.resolve(place).toUri().toURL());
     }
@@ -238,18 +240,17 @@ class ProjectTest {
         Files.write(root.resolve(path), content);
     }
 
-    /** {@return an empty class with one further text among its constants} A compiler would need a second for it. */
-    private static byte[] classFile(String name, String constant) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream out = new DataOutputStream(bytes);
-        out.writeLong(0xCAFEBABE_0000_003DL); // Java 17
-        out.writeShort(6);
-        for (String text : List.of(name.replace('.', '/'), "java/lang/Object", constant)) {
-            out.writeByte(1);
-            out.writeUTF(text);
+    /**
+     * {@return a class without code} A compiler would need a second for it.
+     *
+     * @param annotation a descriptor, or empty
+     */
+    private static byte[] classFile(String name, String annotation) {
+        ClassWriter file = new ClassWriter(0);
+        file.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, name.replace('.', '/'), null, "java/lang/Object", null);
+        if (!annotation.isEmpty()) {
+            file.visitAnnotation(annotation, true).visitEnd();
         }
-        out.write(new byte[] {7, 0, 1, 7, 0, 2}); // the class and its superclass
-        out.write(new byte[] {0, 0x21, 0, 4, 0, 5, 0, 0, 0, 0, 0, 0, 0, 0});
-        return bytes.toByteArray();
+        return file.toByteArray();
     }
 }
