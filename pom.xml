@@ -7,7 +7,7 @@
 
   <groupId>io.embeddedcluster</groupId>
   <artifactId>testkit-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Embedded Cluster Testkit</name>
   <description>In-JVM message brokers and quorum nodes with fault injection, for JUnit 5 tests.</description>
@@ -64,6 +64,8 @@
   </modules>
 
   <properties>
+    <!-- The version of all modules. A team sets its own version with -Drevision: see docs/team-repository.md. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -443,6 +445,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
+          <configuration>
+            <!-- A repository takes a fixed version only once, so a failed build must not leave half of the modules there. -->
+            <deployAtEnd>true</deployAtEnd>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -664,7 +670,7 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- Who uses a module gets its own dependencies, and nothing that this build needs beside them. -->
+          <!-- A published POM has the version as a number, and the module's own dependencies. It has nothing that only this build needs. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
           <version>1.8.0</version>
@@ -748,6 +754,10 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

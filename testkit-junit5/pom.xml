@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.embeddedcluster</groupId>
     <artifactId>testkit-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>testkit-junit5</artifactId>
   <name>testkit-junit5</name>
@@ -113,10 +113,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.embeddedcluster</groupId>
     <artifactId>testkit-bundle</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../build-support/testkit-bundle/pom.xml</relativePath>
   </parent>
   <artifactId>testkit-libraries</artifactId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.embeddedcluster</groupId>
     <artifactId>testkit-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>testkit-spring</artifactId>
   <name>testkit-spring</name>
@@ -235,10 +235,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.embeddedcluster</groupId>
     <artifactId>testkit-system</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../build-support/testkit-system/pom.xml</relativePath>
   </parent>
   <artifactId>testkit-zeromq</artifactId>

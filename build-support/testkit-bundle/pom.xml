@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.embeddedcluster</groupId>
     <artifactId>testkit-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>testkit-bundle</artifactId>
@@ -87,10 +87,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>flatten-maven-plugin</artifactId>
-      </plugin>
       <plugin>
         <!-- Never runs here. Its dependency alone makes the reactor build the module with the build steps first. -->
         <groupId>org.codehaus.mojo</groupId>

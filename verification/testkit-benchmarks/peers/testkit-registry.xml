@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.embeddedcluster</groupId>
     <artifactId>testkit-benchmark-peers</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>pom.xml</relativePath>
   </parent>
   <artifactId>peer-testkit-registry</artifactId>

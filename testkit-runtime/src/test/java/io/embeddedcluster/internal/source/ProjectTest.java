@@ -1,11 +1,8 @@
 package io.embeddedcluster.internal.source;
 
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.ClassWriter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -20,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 
 /** The layout and the files of a build say whether a class belongs to the test or to the application. The test is in the module {@code shop}. */
 class ProjectTest {
