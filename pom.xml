@@ -845,7 +845,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDprocloader=io.embeddedcluster.codegen.SharedLintLoader</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=io.embeddedcluster.junit5.ClusterResource</arg>
+                  <arg>-Xplugin:ErrorProne ${error-prone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=io.embeddedcluster.world.junit.WorldResource</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

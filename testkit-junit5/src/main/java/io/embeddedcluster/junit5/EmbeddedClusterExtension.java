@@ -33,8 +33,7 @@ class EmbeddedClusterExtension extends SystemExtension {
     protected void checkFields(Class<?> testClass) {
         super.checkFields(testClass);
         for (Field field : AnnotationSupport.findAnnotatedFields(testClass, ClientConfig.class)) {
-            if (!AnnotationSupport.isAnnotated(field, WorldResource.class)
-                    && !AnnotationSupport.isAnnotated(field, ClusterResource.class)) {
+            if (!AnnotationSupport.isAnnotated(field, WorldResource.class)) {
                 throw new ExtensionConfigurationException("@ClientConfig on " + field
                         + ": nothing is injected there (expected: @WorldResource on the same field)");
             }

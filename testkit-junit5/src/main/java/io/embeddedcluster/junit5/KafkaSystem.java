@@ -11,7 +11,6 @@ import io.embeddedcluster.internal.junit.InjectionPoint;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import io.embeddedcluster.world.Lifetime;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Optional;
 import java.util.Set;
@@ -42,11 +41,6 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, Cluster> {
     @Override
     public Class<EmbeddedCluster> annotation() {
         return EmbeddedCluster.class;
-    }
-
-    @Override
-    public Class<? extends Annotation> fieldAnnotation() {
-        return ClusterResource.class;
     }
 
     @Override

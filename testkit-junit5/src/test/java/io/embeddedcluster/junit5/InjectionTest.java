@@ -9,6 +9,7 @@ import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,10 +88,10 @@ class InjectionTest {
     @SuppressWarnings("unused")
     static class EveryPlaceTestCase {
 
-        @ClusterResource
+        @WorldResource
         private static KafkaProducer<String, String> ofClass;
 
-        @ClusterResource
+        @WorldResource
         private KafkaProducer<String, String> ofInstance;
 
         EveryPlaceTestCase(KafkaProducer<String, String> producer) {

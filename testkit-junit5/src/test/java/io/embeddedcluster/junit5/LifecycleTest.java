@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -306,7 +307,7 @@ class LifecycleTest {
 
         private final Cluster ofConstructor;
 
-        @ClusterResource
+        @WorldResource
         private Cluster field;
 
         InstancePerClassTestCase(Cluster cluster) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.math.BigDecimal;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
@@ -132,7 +133,7 @@ class MisuseTest {
 
     @EmbeddedCluster
     static class ConfigOfClusterFieldTestCase {
-        @ClusterResource
+        @WorldResource
         @ClientConfig("acks=1")
         private Cluster cluster;
 
@@ -165,15 +166,20 @@ class MisuseTest {
 
     @Test
     void fieldOfAClassWithoutClusterIsRefused() {
-        for (Class<?> testCase :
-                List.of(FieldAloneTestCase.class, StaticFieldAloneTestCase.class, ExtensionOfInstanceTestCase.class)) {
+        for (Class<?> testCase : List.of(FieldAloneTestCase.class, StaticFieldAloneTestCase.class)) {
             assertThat(onlyFailureOf(testCase))
                     .isInstanceOf(ExtensionConfigurationException.class)
                     .hasMessageContainingAll(
-                            "there is no cluster for ",
-                            "expected: @EmbeddedCluster on the method",
-                            "or a ClusterExtension in a static field");
+                            "@WorldResource on ",
+                            "there is no cluster (expected: the annotation of a cluster on the class)");
         }
+    }
+
+    @Test
+    void fieldForTheExtensionOfAnInstanceIsRefused() {
+        assertThat(onlyFailureOf(ExtensionOfInstanceTestCase.class))
+                .isInstanceOf(ExtensionConfigurationException.class)
+                .hasMessageContainingAll("@WorldResource on ", "the instance was created without the cluster");
     }
 
     /** JUnit only knows this extension when the fields are filled. */
@@ -181,7 +187,7 @@ class MisuseTest {
         @RegisterExtension
         private final ClusterExtension extension = new ClusterExtension(Cluster.builder());
 
-        @ClusterResource
+        @WorldResource
         private Cluster cluster;
 
         @Test
@@ -189,7 +195,7 @@ class MisuseTest {
     }
 
     static class FieldAloneTestCase {
-        @ClusterResource
+        @WorldResource
         private Cluster cluster;
 
         @Test
@@ -197,7 +203,7 @@ class MisuseTest {
     }
 
     static class StaticFieldAloneTestCase {
-        @ClusterResource
+        @WorldResource
         private static Cluster cluster;
 
         @Test
@@ -212,7 +218,7 @@ class MisuseTest {
                 .allSatisfy(failure -> assertThat(failure)
                         .isInstanceOf(ExtensionConfigurationException.class)
                         .hasMessageContainingAll(
-                                "@ClusterResource on ",
+                                "@WorldResource on ",
                                 "HeirsTestCase.cluster",
                                 "in parallel",
                                 "expected: a field that is not static, or @Execution(SAME_THREAD)"));
@@ -221,7 +227,7 @@ class MisuseTest {
 
     @EmbeddedCluster
     abstract static class HeirsTestCase {
-        @ClusterResource
+        @WorldResource
         private static Cluster cluster;
 
         @Test
@@ -238,12 +244,12 @@ class MisuseTest {
     void fieldOfAnotherTypeIsRefused() {
         assertThat(onlyFailureOf(WrongFieldTestCase.class))
                 .isInstanceOf(ExtensionConfigurationException.class)
-                .hasMessageContainingAll("@ClusterResource", "text", "java.lang.String cannot be injected");
+                .hasMessageContainingAll("@WorldResource", "text", "java.lang.String cannot be injected");
     }
 
     @EmbeddedCluster
     static class WrongFieldTestCase {
-        @ClusterResource
+        @WorldResource
         private String text;
 
         @Test
@@ -253,14 +259,14 @@ class MisuseTest {
     @Test
     void fieldThatHasAValueIsRefused() {
         assertThat(onlyFailureOf(FilledFieldTestCase.class))
-                .hasMessageContainingAll("@ClusterResource", "already has a value");
+                .hasMessageContainingAll("@WorldResource", "already has a value");
     }
 
     @EmbeddedCluster
     static class FilledFieldTestCase {
         private static final Cluster OTHER = Cluster.builder().start();
 
-        @ClusterResource
+        @WorldResource
         private Cluster cluster = OTHER;
 
         @Test

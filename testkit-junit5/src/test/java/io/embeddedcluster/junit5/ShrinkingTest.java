@@ -9,6 +9,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.world.junit.ChaosTest;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -85,7 +86,7 @@ class ShrinkingTest {
     @EmbeddedCluster
     static class RefusalTestCase {
 
-        @ClusterResource
+        @WorldResource
         Cluster cluster;
 
         @ChaosTest(runs = 1, everyMillis = 20, faults = REFUSE)
@@ -215,7 +216,7 @@ class ShrinkingTest {
 
     static class StaticFieldTestCase extends FailingTestCase {
 
-        @ClusterResource
+        @WorldResource
         static Cluster shared;
     }
 

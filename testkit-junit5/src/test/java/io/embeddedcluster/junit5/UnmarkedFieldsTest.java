@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.util.List;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** If a field lacks {@link ClusterResource}, a message says so. If the test fills the field itself, the extension accepts the field. */
+/** If a field lacks {@link WorldResource}, a message says so. If the test fills the field itself, the extension accepts the field. */
 class UnmarkedFieldsTest {
 
     private static final String ADVICE =

@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
@@ -57,7 +58,7 @@ class WithoutClientsTest {
     @EmbeddedCluster
     static class NoClientsTestCase {
 
-        @ClusterResource
+        @WorldResource
         private Cluster field;
 
         @Test

@@ -4,17 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.embeddedcluster.junit5.ClusterResource;
-import io.embeddedcluster.junit5.EmbeddedCluster;
-import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import io.lettuce.core.RedisURI;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -34,12 +29,6 @@ class HintsTest {
                 .orElseThrow();
     }
 
-    @ParameterizedTest
-    @ValueSource(classes = {WrongMarkTestCase.class, TwoSystemsTestCase.class})
-    void markOfAnotherSystemIsNamed(Class<?> testCase) {
-        assertThat(failureOf(testCase)).hasStackTraceContaining("expected: @WorldResource on this field");
-    }
-
     @Test
     void parameterOfAnotherTypeGetsTheKnownTypes() {
         assertThat(failureOf(WrongTypeTestCase.class))
@@ -57,20 +46,6 @@ class HintsTest {
 
         assertThatThrownBy(() -> shipped.check().happenedOnceFor(accepted)).hasMessageContaining("needs a toString()");
     }
-
-    @EmbeddedRedis(cluster = false)
-    static class WrongMarkTestCase {
-        @ClusterResource
-        RedisCluster redis;
-
-        @Test
-        void test() {
-            assertThat(redis.addresses()).isNotEmpty();
-        }
-    }
-
-    @EmbeddedCluster
-    static class TwoSystemsTestCase extends WrongMarkTestCase {}
 
     @EmbeddedRedis(cluster = false)
     static class WrongTypeTestCase {

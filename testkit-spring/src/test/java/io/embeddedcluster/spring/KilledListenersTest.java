@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
-import io.embeddedcluster.junit5.ClusterResource;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
@@ -12,6 +11,7 @@ import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import io.embeddedcluster.support.Summaries;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,7 +104,7 @@ class KilledListenersTest {
     @SpringBootTest(classes = KafkaShipper.class, properties = "spring.kafka.producer.transaction-id-prefix=shipper-")
     @EmbeddedCluster(topics = {@Topic(name = "orders", partitions = 2), @Topic(name = "parcels")})
     static class KafkaTestCase extends Ordering {
-        @ClusterResource
+        @WorldResource
         KafkaProducer<String, String> shop;
 
         @Override

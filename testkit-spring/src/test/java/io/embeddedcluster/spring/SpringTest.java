@@ -6,10 +6,10 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.junit5.ClusterResource;
 import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -149,7 +149,7 @@ class SpringTest {
     @EmbeddedCluster(topics = @Topic(name = "orders"))
     static class ParametersTestCase {
 
-        @ClusterResource
+        @WorldResource
         private static Cluster ofTheClass;
 
         private final Shop shop;

@@ -15,8 +15,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
     long seed() default 0;
 
     Lifetime lifetime() default Lifetime.CLASS;
-
-    /** Marks a field that the extension fills. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface Resource {}
 }

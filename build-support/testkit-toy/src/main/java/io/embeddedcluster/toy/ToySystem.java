@@ -28,11 +28,6 @@ final class ToySystem implements ClusterSystem<ToyCluster, Toy> {
     }
 
     @Override
-    public Class<ToyCluster.Resource> fieldAnnotation() {
-        return ToyCluster.Resource.class;
-    }
-
-    @Override
     public Class<Toy> handleType() {
         return Toy.class;
     }

@@ -9,6 +9,7 @@ import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class ToyClusterTest {
     @ToyCluster(seed = 4711)
     static class BaseTestCase {
 
-        @ToyCluster.Resource
+        @WorldResource
         Toy field;
     }
 
@@ -122,7 +123,7 @@ class ToyClusterTest {
     @ShelfCluster(seed = 77)
     class OneWorld {
 
-        @ToyCluster.Resource
+        @WorldResource
         private World field;
 
         @Test
@@ -183,10 +184,10 @@ class ToyClusterTest {
     @ShelfCluster(seed = 99)
     static class TwoSystemsTestCase {
 
-        @ToyCluster.Resource
+        @WorldResource
         private Toy toyField;
 
-        @Shelf.Resource
+        @WorldResource
         private Shelf shelfField;
 
         @Test

@@ -53,11 +53,6 @@ final class JmsSystem implements ClusterSystem<EmbeddedJms, JmsCluster> {
     }
 
     @Override
-    public Class<JmsResource> fieldAnnotation() {
-        return JmsResource.class;
-    }
-
-    @Override
     public Lifetime lifetime(EmbeddedJms annotation) {
         return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
     }

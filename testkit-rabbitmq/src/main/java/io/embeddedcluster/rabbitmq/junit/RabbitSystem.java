@@ -69,11 +69,6 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
     }
 
     @Override
-    public Class<RabbitResource> fieldAnnotation() {
-        return RabbitResource.class;
-    }
-
-    @Override
     public Lifetime lifetime(EmbeddedRabbit annotation) {
         return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
     }

@@ -8,7 +8,6 @@ import io.embeddedcluster.internal.junit.InjectionPoint;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.Lifetime;
-import java.lang.annotation.Annotation;
 import java.util.Set;
 
 /** Describes Redis to {@code internal.junit}, which is the part of the extension for every system. */
@@ -17,11 +16,6 @@ final class RedisSystem implements ClusterSystem<EmbeddedRedis, RedisCluster> {
     @Override
     public Class<EmbeddedRedis> annotation() {
         return EmbeddedRedis.class;
-    }
-
-    @Override
-    public Class<? extends Annotation> fieldAnnotation() {
-        return RedisResource.class;
     }
 
     @Override

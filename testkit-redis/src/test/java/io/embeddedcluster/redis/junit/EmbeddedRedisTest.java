@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.junit.WorldResource;
 import io.lettuce.core.api.StatefulRedisConnection;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @Tag("versions")
 class EmbeddedRedisTest {
 
-    @RedisResource
+    @WorldResource
     private RedisCluster field;
 
     @Test

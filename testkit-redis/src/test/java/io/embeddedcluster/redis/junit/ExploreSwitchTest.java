@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class ExploreSwitchTest {
     @EmbeddedRedis(cluster = false)
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class ShopTestCase {
-        @RedisResource
+        @WorldResource
         private static RedisCluster redis;
 
         @Test

@@ -15,6 +15,7 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.ReportPages;
 import io.embeddedcluster.world.junit.ExploreTest;
+import io.embeddedcluster.world.junit.WorldResource;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -347,7 +348,7 @@ class WorkersTest {
 
     @EmbeddedRedis(cluster = false)
     static class StaticFieldTestCase {
-        @RedisResource
+        @WorldResource
         private static RedisCluster redis;
 
         @BeforeAll

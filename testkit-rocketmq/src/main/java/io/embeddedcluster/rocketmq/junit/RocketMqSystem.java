@@ -50,11 +50,6 @@ final class RocketMqSystem implements ClusterSystem<EmbeddedRocketMq, RocketMqCl
     }
 
     @Override
-    public Class<RocketMqResource> fieldAnnotation() {
-        return RocketMqResource.class;
-    }
-
-    @Override
     public Lifetime lifetime(EmbeddedRocketMq annotation) {
         return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
     }

@@ -4,7 +4,6 @@ import io.embeddedcluster.world.World;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -13,7 +12,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Finds and fills the fields of one system: each {@code @WorldResource} of its types, and each field with its {@linkplain ClusterSystem#fieldAnnotation older annotation}. */
+/** Finds and fills the fields of one system: each {@code @WorldResource} of its types. */
 final class ClusterFields {
 
     private final ClusterSystem<?, ?> system;
@@ -32,7 +31,7 @@ final class ClusterFields {
 
     /** Each system could fill a field for the world, so only the first system of a test does. */
     private boolean isInCharge(Field field, ExtensionContext context) {
-        return field.getType() != World.class || hasOlderMark(field) || TestWorlds.beginsWith(system, context);
+        return field.getType() != World.class || TestWorlds.beginsWith(system, context);
     }
 
     private List<Field> find(Class<?> testClass, Predicate<Field> kind) {
@@ -40,13 +39,8 @@ final class ClusterFields {
     }
 
     boolean isMarked(Field field) {
-        return hasOlderMark(field)
-                || (AnnotationSupport.isAnnotated(field, WorldFields.Mark.class)
-                        && Injector.injects(system, field.getType()));
-    }
-
-    private boolean hasOlderMark(Field field) {
-        return AnnotationSupport.isAnnotated(field, system.fieldAnnotation());
+        return AnnotationSupport.isAnnotated(field, WorldFields.Mark.class)
+                && Injector.injects(system, field.getType());
     }
 
     /**
@@ -59,14 +53,6 @@ final class ClusterFields {
             if (Modifier.isFinal(field.getModifiers())) {
                 throw new ExtensionConfigurationException(
                         place(field) + ": it is final (expected: a field that is not final)");
-            }
-            if (!Injector.injects(system, field.getType())) {
-                throw new ExtensionConfigurationException(place(field) + ": "
-                        + field.getType().getName() + " cannot be injected (expected: "
-                        + (TestWorlds.hasSystemFor(field.getType())
-                                ? "@WorldResource on this field"
-                                : "one of " + String.join(", ", new TreeSet<>(system.injectedTypes())))
-                        + ")");
             }
         }
     }
@@ -113,12 +99,11 @@ final class ClusterFields {
         }
     }
 
-    private ExtensionConfigurationException inaccessible(Field field, IllegalAccessException cause) {
+    private static ExtensionConfigurationException inaccessible(Field field, IllegalAccessException cause) {
         return new ExtensionConfigurationException(place(field) + ": it cannot be set", cause);
     }
 
-    private String place(Field field) {
-        return "@" + (hasOlderMark(field) ? system.fieldAnnotation().getSimpleName() : "WorldResource") + " on "
-                + field;
+    private static String place(Field field) {
+        return "@WorldResource on " + field;
     }
 }

@@ -25,9 +25,6 @@ public interface ClusterSystem<A extends Annotation, C extends RunningCluster> {
     /** {@return the annotation by which a test class or method asks for a cluster} */
     Class<A> annotation();
 
-    /** {@return the older annotation of this system for fields; it acts as {@code @WorldResource} does} */
-    Class<? extends Annotation> fieldAnnotation();
-
     /**
      * Returns how long the cluster lives.
      *

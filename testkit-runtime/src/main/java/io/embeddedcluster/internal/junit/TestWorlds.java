@@ -33,11 +33,6 @@ public final class TestWorlds {
         SYSTEMS.putIfAbsent(system.annotation().getName(), system);
     }
 
-    /** {@return whether a known system injects this type} */
-    static boolean hasSystemFor(Class<?> type) {
-        return SYSTEMS.values().stream().anyMatch(system -> system.injects(type));
-    }
-
     /** {@return whether this system is the first system of a test or class} */
     static boolean beginsWith(ClusterSystem<?, ?> system, ExtensionContext context) {
         return declarations(context).stream().limit(1).anyMatch(first -> first.annotation() == system.annotation());

@@ -37,11 +37,6 @@ final class ZeroMqSystem implements ClusterSystem<EmbeddedZeroMq, ZeroMqLink> {
     }
 
     @Override
-    public Class<ZeroMqResource> fieldAnnotation() {
-        return ZeroMqResource.class;
-    }
-
-    @Override
     public Lifetime lifetime(EmbeddedZeroMq annotation) {
         if (annotation.lifetime() == Lifetime.SHARED) {
             throw new ExtensionConfigurationException(

@@ -3,6 +3,7 @@ package io.embeddedcluster.zeromq.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.world.World;
+import io.embeddedcluster.world.junit.WorldResource;
 import io.embeddedcluster.zeromq.ZeroMqLink;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,7 +17,7 @@ import org.zeromq.ZMQ;
 class InjectionTest {
     private static final Set<String> ENDPOINTS = new TreeSet<>();
 
-    @ZeroMqResource
+    @WorldResource
     ZeroMqLink field;
 
     @RepeatedTest(2)

@@ -30,10 +30,6 @@ public final class Shelf extends EngineHandle {
         Lifetime lifetime() default Lifetime.CLASS;
     }
 
-    /** Marks a field that the extension fills. */
-    @Retention(RetentionPolicy.RUNTIME)
-    public @interface Resource {}
-
     static final class Extension extends SystemExtension {
 
         Extension() {
@@ -46,11 +42,6 @@ public final class Shelf extends EngineHandle {
         @Override
         public Class<ShelfCluster> annotation() {
             return ShelfCluster.class;
-        }
-
-        @Override
-        public Class<Resource> fieldAnnotation() {
-            return Resource.class;
         }
 
         @Override
