@@ -147,11 +147,4 @@ public @interface EmbeddedCluster {
 
     /** {@return how long the cluster lives; on a method, only {@link Lifetime#SHARED} makes a difference} */
     Lifetime lifetime() default Lifetime.CLASS;
-
-    /**
-     * The older name of {@link #lifetime}.
-     *
-     * @hidden
-     */
-    ClusterScope scope() default ClusterScope.CLASS;
 }

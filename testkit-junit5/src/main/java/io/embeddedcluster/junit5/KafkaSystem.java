@@ -50,7 +50,7 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, Cluster> {
 
     @Override
     public Lifetime lifetime(EmbeddedCluster annotation) {
-        return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
+        return annotation.lifetime();
     }
 
     @Override

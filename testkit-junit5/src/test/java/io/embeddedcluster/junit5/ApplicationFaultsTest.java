@@ -6,6 +6,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class ApplicationFaultsTest {
                 .isInstanceOfAny(CommitFailedException.class, RebalanceInProgressException.class);
     }
 
-    @EmbeddedCluster(topics = @Topic(name = "orders"), scope = ClusterScope.METHOD)
+    @EmbeddedCluster(topics = @Topic(name = "orders"), lifetime = Lifetime.METHOD)
     static class ExpelledTestCase {
         @ChaosTest(runs = 1, everyMillis = 20, shrinkSeconds = 0, applicationFaults = ApplicationFault.EXPEL_MEMBER)
         void test(
@@ -97,7 +98,7 @@ class ApplicationFaultsTest {
         assertThat(failureOfOnlyTheWrong(JoinedTestCase.class)).hasMessageContaining("assigned to this consumer");
     }
 
-    @EmbeddedCluster(topics = @Topic(name = "orders", partitions = 2), scope = ClusterScope.METHOD)
+    @EmbeddedCluster(topics = @Topic(name = "orders", partitions = 2), lifetime = Lifetime.METHOD)
     static class JoinedTestCase {
         @ChaosTest(runs = 1, everyMillis = 50, shrinkSeconds = 0, applicationFaults = ApplicationFault.ADD_MEMBER)
         void test(
@@ -151,7 +152,7 @@ class ApplicationFaultsTest {
                         () -> cluster.records("orders").size() >= committed.size());
     }
 
-    @EmbeddedCluster(topics = @Topic(name = "orders"), scope = ClusterScope.METHOD)
+    @EmbeddedCluster(topics = @Topic(name = "orders"), lifetime = Lifetime.METHOD)
     static class TimedOutTestCase {
         @ChaosTest(
                 runs = 1,
@@ -164,7 +165,7 @@ class ApplicationFaultsTest {
         }
     }
 
-    @EmbeddedCluster(topics = @Topic(name = "orders"), scope = ClusterScope.METHOD)
+    @EmbeddedCluster(topics = @Topic(name = "orders"), lifetime = Lifetime.METHOD)
     static class FencedTestCase {
         @ChaosTest(runs = 1, everyMillis = 20, shrinkSeconds = 0, applicationFaults = ApplicationFault.FENCE_PRODUCER)
         void test(Cluster cluster, Storm storm) {
@@ -178,7 +179,7 @@ class ApplicationFaultsTest {
         assertThat(failureOfOnlyTheWrong(ExpiredTestCase.class)).hasMessageContaining("the registration");
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class ExpiredTestCase {
         private final List<ZooKeeper> clients = new ArrayList<>();
 

@@ -7,6 +7,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.GroupView;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
-@EmbeddedCluster(topics = @Topic(name = "orders"), scope = ClusterScope.METHOD)
+@EmbeddedCluster(topics = @Topic(name = "orders"), lifetime = Lifetime.METHOD)
 class CoordinatorFaultTest {
 
     private static KafkaConsumer<String, String> member(Cluster cluster, String protocol) {

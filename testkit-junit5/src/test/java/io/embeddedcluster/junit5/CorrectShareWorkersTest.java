@@ -7,6 +7,7 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 @EmbeddedCluster(
         brokers = 3,
         quorum = 3,
-        scope = ClusterScope.METHOD,
+        lifetime = Lifetime.METHOD,
         brokerConfig = "group.share.delivery.count.limit=10",
         topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"))
 class CorrectShareWorkersTest {

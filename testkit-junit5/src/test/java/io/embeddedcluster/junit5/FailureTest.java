@@ -7,6 +7,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.kafka.model.BrokerName;
+import io.embeddedcluster.world.Lifetime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -353,7 +354,7 @@ class FailureTest {
         }
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class DynamicOfMethodTestCase {
 
         @TestFactory
@@ -414,7 +415,7 @@ class FailureTest {
                 .satisfies(failure -> assertThat(failure).hasStackTraceContaining("a planted defect"));
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class DefectOfMethodTestCase {
 
         @Test

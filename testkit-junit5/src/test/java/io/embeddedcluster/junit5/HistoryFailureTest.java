@@ -8,6 +8,7 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.Effects;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ class HistoryFailureTest {
         Runs.assertAllSucceeded(Runs.of(SharingTestCase.class, AlsoSharingTestCase.class), 2);
     }
 
-    @EmbeddedCluster(topics = @Topic(name = "orders"), scope = ClusterScope.SHARED)
+    @EmbeddedCluster(topics = @Topic(name = "orders"), lifetime = Lifetime.SHARED)
     static class SharingTestCase {
 
         @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.WorldResource;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -168,13 +169,13 @@ class LifecycleTest {
     }
 
     @Test
-    void scopeMethodHasOneClusterForEachMethodRepetitionAndArgument() {
+    void lifetimeMethodHasOneClusterForEachMethodRepetitionAndArgument() {
         Runs.assertAllSucceeded(Runs.of(OneForEachMethodTestCase.class), 5);
         assertThat(clusterIds()).hasSize(5);
         assertAllClosed();
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class OneForEachMethodTestCase {
 
         private Cluster ofBeforeEach;
@@ -380,7 +381,7 @@ class LifecycleTest {
         assertAllClosed();
     }
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED)
+    @EmbeddedCluster(lifetime = Lifetime.SHARED)
     static class OneSharingTestCase {
 
         @Test
@@ -390,7 +391,7 @@ class LifecycleTest {
         }
     }
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED)
+    @EmbeddedCluster(lifetime = Lifetime.SHARED)
     static class OtherSharingTestCase {
 
         @Test
@@ -400,7 +401,7 @@ class LifecycleTest {
         }
 
         @Test
-        @EmbeddedCluster(scope = ClusterScope.SHARED, brokers = 2)
+        @EmbeddedCluster(lifetime = Lifetime.SHARED, brokers = 2)
         void hasAnotherSpec(Cluster cluster) {
             SEEN.add(cluster);
         }
@@ -417,7 +418,7 @@ class LifecycleTest {
     /** Opens when two tests run at the same time. */
     private static final CountDownLatch TOGETHER = new CountDownLatch(2);
 
-    @EmbeddedCluster(scope = ClusterScope.CLASS)
+    @EmbeddedCluster(lifetime = Lifetime.CLASS)
     static class OneParallelTestCase {
 
         @RepeatedTest(4)
@@ -428,7 +429,7 @@ class LifecycleTest {
         }
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class OtherParallelTestCase {
 
         @RepeatedTest(4)

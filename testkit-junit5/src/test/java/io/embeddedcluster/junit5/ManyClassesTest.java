@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.CommittedRecord;
+import io.embeddedcluster.world.Lifetime;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
@@ -95,7 +96,7 @@ class ManyClassesTest {
         }
     }
 
-    @EmbeddedCluster(brokers = 3, quorum = 3, topics = @Topic(name = "orders"), scope = ClusterScope.SHARED)
+    @EmbeddedCluster(brokers = 3, quorum = 3, topics = @Topic(name = "orders"), lifetime = Lifetime.SHARED)
     public static class SharedTestCase {
 
         @Test

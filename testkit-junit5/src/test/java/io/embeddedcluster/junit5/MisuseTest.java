@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.WorldResource;
 import java.math.BigDecimal;
 import java.util.List;
@@ -31,7 +32,7 @@ class MisuseTest {
                 .hasMessageContainingAll("lifetime METHOD", "expected: use it only in tests");
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class PerMethodInBeforeAllTestCase {
         @BeforeAll
         static void beforeAll(Cluster cluster) {}

@@ -119,7 +119,7 @@ class ParameterizedClassTest {
     }
 
     @Test
-    void eachTestHasItsOwnWhereThatIsTheScope() {
+    void eachTestHasItsOwnIfThatIsTheLifetime() {
         Runs.assertAllSucceeded(Runs.of(PerMethodTestCase.class), 2);
         assertThat(SEEN).hasSize(2);
     }

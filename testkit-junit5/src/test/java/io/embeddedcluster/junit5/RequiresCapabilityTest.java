@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.junit5.fixture.LimitedProvider;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ class RequiresCapabilityTest {
         void neverRuns() {}
     }
 
-    @EmbeddedCluster(engine = "limited", brokers = 99, scope = ClusterScope.SHARED)
+    @EmbeddedCluster(engine = "limited", brokers = 99, lifetime = Lifetime.SHARED)
     @RequiresCapability(DISK_FAULTS)
     static class SharedTestCase {
 
@@ -82,7 +83,7 @@ class RequiresCapabilityTest {
         assertSkipped(Runs.with(Map.of("embeddedcluster.engine", "limited"), MethodTestCase.class), 3, 3);
     }
 
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class MethodTestCase {
 
         @Test

@@ -12,6 +12,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 @EmbeddedCluster(
         topics = @Topic(name = "orders"),
-        scope = ClusterScope.METHOD,
+        lifetime = Lifetime.METHOD,
         history = true,
         brokerConfig = "group.share.record.lock.duration.ms=3600000")
 class ShareGroupTest {
@@ -206,7 +207,7 @@ class ShareGroupTest {
         Runs.assertAllSucceeded(Runs.of(OneTestCase.class, OtherTestCase.class), 2);
     }
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED, topics = @Topic(name = "orders"))
+    @EmbeddedCluster(lifetime = Lifetime.SHARED, topics = @Topic(name = "orders"))
     static class OneTestCase {
         @Test
         void test(Cluster cluster, Admin admin, @ClientConfig("group.id=h") KafkaShareConsumer<String, String> consumer)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
+import io.embeddedcluster.world.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ class SharedClustersTest {
         assertThat(SEEN).hasSize(1);
     }
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED, brokers = 2, topics = @Topic(name = "orders"))
+    @EmbeddedCluster(lifetime = Lifetime.SHARED, brokers = 2, topics = @Topic(name = "orders"))
     abstract static class ReadsAllTestCase {
 
         @Test
@@ -89,7 +90,7 @@ class SharedClustersTest {
         assertThat(cluster.topic(topic).partitions()).hasSize(1);
     }
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED, topics = @Topic(name = "orders"))
+    @EmbeddedCluster(lifetime = Lifetime.SHARED, topics = @Topic(name = "orders"))
     static class OrdersTestCase {
 
         @Test
@@ -100,7 +101,7 @@ class SharedClustersTest {
 
     static class MoreOrdersTestCase extends OrdersTestCase {}
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED, topics = @Topic(name = "payments"))
+    @EmbeddedCluster(lifetime = Lifetime.SHARED, topics = @Topic(name = "payments"))
     static class PaymentsTestCase {
 
         @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.ChaosTest;
 import io.embeddedcluster.world.junit.WorldResource;
 import java.net.URL;
@@ -123,7 +124,7 @@ class ShrinkingTest {
                 .endsWith("it failed in 10 of 10 runs.");
     }
 
-    @EmbeddedCluster(scope = ClusterScope.SHARED)
+    @EmbeddedCluster(lifetime = Lifetime.SHARED)
     static class AlwaysWrongTestCase {
 
         @ChaosTest(runs = 2, everyMillis = 5, faults = WRONG_CLOCK)

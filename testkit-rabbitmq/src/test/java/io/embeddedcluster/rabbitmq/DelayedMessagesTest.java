@@ -14,7 +14,7 @@ import com.rabbitmq.client.Delivery;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @EmbeddedRabbit(
         plugins = "rabbitmq_delayed_message_exchange",
         queues = @RabbitQueue(name = "orders"),
-        scope = RabbitScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class DelayedMessagesTest {
 
     private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();

@@ -10,7 +10,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The network forgets a connection with TLS. No alert of TLS may tell the other end about it. */
 @Tag("comparison")
-@EmbeddedRabbit(tls = true, nodes = 1, queues = @RabbitQueue(name = "orders"), scope = RabbitScope.METHOD)
+@EmbeddedRabbit(tls = true, nodes = 1, queues = @RabbitQueue(name = "orders"), lifetime = Lifetime.METHOD)
 class ForgottenTlsConnectionTest {
 
     private static final int PATIENCE_MILLIS = 500;

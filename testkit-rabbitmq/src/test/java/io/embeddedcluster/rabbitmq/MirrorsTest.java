@@ -12,7 +12,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.Delivery;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mirrored classic queues. The queue begins on the first node, and the client uses the third node. */
-@EmbeddedRabbit(rabbitVersion = "3.13", scope = RabbitScope.METHOD)
+@EmbeddedRabbit(rabbitVersion = "3.13", lifetime = Lifetime.METHOD)
 class MirrorsTest {
 
     private final List<Connection> connections = new ArrayList<>();

@@ -11,7 +11,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
                     arguments = {"x-max-priority=9", "x-dead-letter-exchange=", "x-dead-letter-routing-key=due"}),
             @RabbitQueue(name = "due", type = QueueType.CLASSIC)
         },
-        scope = RabbitScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class PriorityExpiryTest {
 
     private static void publish(Channel channel, String text, int priority, int ttlMillis) throws IOException {

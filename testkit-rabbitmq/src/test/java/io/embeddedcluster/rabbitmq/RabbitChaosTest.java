@@ -9,7 +9,7 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** A correct application passes each storm, and the check of the nodes raises no false alarm. */
 @Tag("slow")
 @EmbeddedRabbit(
-        scope = RabbitScope.METHOD,
+        lifetime = Lifetime.METHOD,
         queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "jobs", type = QueueType.CLASSIC)})
 class RabbitChaosTest {
 

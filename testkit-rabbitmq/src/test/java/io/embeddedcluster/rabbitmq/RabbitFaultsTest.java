@@ -20,8 +20,8 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 @EmbeddedRabbit(
         queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "local", type = QueueType.CLASSIC)},
         history = true,
-        scope = RabbitScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class RabbitFaultsTest {
 
     private final List<Connection> connections = new ArrayList<>();

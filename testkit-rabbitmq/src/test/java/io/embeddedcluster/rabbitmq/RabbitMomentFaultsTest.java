@@ -17,7 +17,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each fault of an exploration does in a plain test what its story says. */
 @EmbeddedRabbit(
-        scope = RabbitScope.METHOD,
+        lifetime = Lifetime.METHOD,
         queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "jobs", type = QueueType.CLASSIC)})
 class RabbitMomentFaultsTest {
 

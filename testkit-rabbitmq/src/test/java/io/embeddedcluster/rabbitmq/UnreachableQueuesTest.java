@@ -12,7 +12,7 @@ import com.rabbitmq.client.DefaultConsumer;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 /** Calls to queues whose nodes are dead. The quorum queue begins on the first node, and the classic queue lives on the second node. */
 @EmbeddedRabbit(
         queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "local", type = QueueType.CLASSIC)},
-        scope = RabbitScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class UnreachableQueuesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

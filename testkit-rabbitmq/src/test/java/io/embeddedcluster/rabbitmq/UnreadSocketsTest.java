@@ -15,7 +15,7 @@ import com.rabbitmq.client.ConnectionFactory;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @EmbeddedRabbit(
         nodes = 1,
         queues = {@RabbitQueue(name = "orders"), @RabbitQueue(name = "jobs")},
-        scope = RabbitScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class UnreadSocketsTest {
 
     private final CompletableFuture<Socket> socket = new CompletableFuture<>();

@@ -6,7 +6,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.redis.junit.RedisScope;
+import io.embeddedcluster.world.Lifetime;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-@EmbeddedRedis(cluster = false, scope = RedisScope.METHOD)
+@EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)
 class MessageFaultsTest {
 
     private final List<String> seen = new CopyOnWriteArrayList<>();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.redis.junit.RedisScope;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import redis.clients.jedis.exceptions.JedisException;
         replicasPerMaster = 2,
         sentinels = 3,
         appendFsync = AppendFsync.ALWAYS,
-        scope = RedisScope.METHOD)
+        lifetime = Lifetime.METHOD)
 @SuppressWarnings("deprecation") // Many applications still use this part of Jedis.
 class SentinelChaosTest {
 

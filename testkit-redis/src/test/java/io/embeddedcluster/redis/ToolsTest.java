@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.redis.junit.RedisScope;
+import io.embeddedcluster.world.Lifetime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -19,7 +19,7 @@ import redis.clients.jedis.csc.CacheConfig;
 @EmbeddedRedis(
         cluster = false,
         config = {"hz=50", "tcp-keepalive=60"},
-        scope = RedisScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class ToolsTest {
 
     @Test

@@ -6,9 +6,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.junit.WorldResource;
 import java.util.List;
 import java.util.Set;
@@ -314,7 +314,7 @@ class SpringTest {
     }
 
     @SpringBootTest
-    @EmbeddedCluster(scope = ClusterScope.METHOD)
+    @EmbeddedCluster(lifetime = Lifetime.METHOD)
     static class PerMethodTestCase {
 
         @Test
@@ -322,7 +322,7 @@ class SpringTest {
     }
 
     @SpringBootTest
-    @EmbeddedCluster(scope = ClusterScope.SHARED)
+    @EmbeddedCluster(lifetime = Lifetime.SHARED)
     static class SharedTestCase {
 
         @Test

@@ -47,11 +47,4 @@ public @interface EmbeddedJms {
 
     /** {@return how long the cluster lives} */
     Lifetime lifetime() default Lifetime.CLASS;
-
-    /**
-     * The older name of {@link #lifetime}.
-     *
-     * @hidden
-     */
-    JmsScope scope() default JmsScope.CLASS;
 }

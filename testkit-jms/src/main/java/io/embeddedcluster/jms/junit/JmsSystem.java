@@ -54,7 +54,7 @@ final class JmsSystem implements ClusterSystem<EmbeddedJms, JmsCluster> {
 
     @Override
     public Lifetime lifetime(EmbeddedJms annotation) {
-        return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
+        return annotation.lifetime();
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.fault.RequestLog;
-import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.world.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 
-@EmbeddedCluster(brokers = 0, scope = ClusterScope.METHOD)
+@EmbeddedCluster(brokers = 0, lifetime = Lifetime.METHOD)
 class WatchEventFaultTest {
 
     private final List<String> seen = new CopyOnWriteArrayList<>();

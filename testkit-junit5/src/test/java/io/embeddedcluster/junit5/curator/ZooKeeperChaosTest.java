@@ -2,15 +2,15 @@ package io.embeddedcluster.junit5.curator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
-@EmbeddedCluster(brokers = 0, quorum = 3, scope = ClusterScope.METHOD)
+@EmbeddedCluster(brokers = 0, quorum = 3, lifetime = Lifetime.METHOD)
 class ZooKeeperChaosTest {
 
     @ChaosTest(runs = 3, everyMillis = 50)

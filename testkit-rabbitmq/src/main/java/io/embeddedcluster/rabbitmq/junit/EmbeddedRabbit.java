@@ -64,11 +64,4 @@ public @interface EmbeddedRabbit {
 
     /** {@return how long the cluster lives} */
     Lifetime lifetime() default Lifetime.CLASS;
-
-    /**
-     * The older name of {@link #lifetime}.
-     *
-     * @hidden
-     */
-    RabbitScope scope() default RabbitScope.CLASS;
 }

@@ -70,7 +70,7 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
 
     @Override
     public Lifetime lifetime(EmbeddedRabbit annotation) {
-        return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
+        return annotation.lifetime();
     }
 
     @Override

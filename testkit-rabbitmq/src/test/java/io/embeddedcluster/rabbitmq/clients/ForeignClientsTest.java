@@ -3,7 +3,7 @@ package io.embeddedcluster.rabbitmq.clients;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
-import io.embeddedcluster.rabbitmq.junit.RabbitScope;
+import io.embeddedcluster.world.Lifetime;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Runs clients in other languages. {@code .ci/tools} installs them below {@code target}. */
 @Tag("amqp-clients")
 @Execution(ExecutionMode.CONCURRENT)
-@EmbeddedRabbit(queues = @RabbitQueue(name = "orders"), scope = RabbitScope.METHOD)
+@EmbeddedRabbit(queues = @RabbitQueue(name = "orders"), lifetime = Lifetime.METHOD)
 class ForeignClientsTest {
 
     private static final String PYTHON = "target/python/bin/python";

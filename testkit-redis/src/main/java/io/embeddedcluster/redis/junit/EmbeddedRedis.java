@@ -88,11 +88,4 @@ public @interface EmbeddedRedis {
 
     /** {@return how long the servers live} */
     Lifetime lifetime() default Lifetime.CLASS;
-
-    /**
-     * The older name of {@link #lifetime}.
-     *
-     * @hidden
-     */
-    RedisScope scope() default RedisScope.CLASS;
 }

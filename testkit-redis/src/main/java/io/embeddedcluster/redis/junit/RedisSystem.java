@@ -20,7 +20,7 @@ final class RedisSystem implements ClusterSystem<EmbeddedRedis, RedisCluster> {
 
     @Override
     public Lifetime lifetime(EmbeddedRedis annotation) {
-        return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
+        return annotation.lifetime();
     }
 
     @Override

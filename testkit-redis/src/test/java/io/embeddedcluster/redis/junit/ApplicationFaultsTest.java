@@ -12,6 +12,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.internal.fault.SeededSchedule;
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
@@ -147,7 +148,7 @@ class ApplicationFaultsTest {
         assertThat(failures(run(ClusterTestCase.class, "meetsBothFaultTypes"))).isEmpty();
     }
 
-    @EmbeddedRedis(scope = RedisScope.METHOD, config = "cluster-node-timeout=5000")
+    @EmbeddedRedis(lifetime = Lifetime.METHOD, config = "cluster-node-timeout=5000")
     static class ClusterTestCase {
 
         @ChaosTest(runs = 1, everyMillis = 20, faults = FaultKind.LAG, applicationFaults = ApplicationFault.MOVE_SLOT)
@@ -185,7 +186,7 @@ class ApplicationFaultsTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 1, scope = RedisScope.METHOD)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 1, lifetime = Lifetime.METHOD)
     static class SingleTestCase {
 
         /** The wrong application waits for this time, and does not look at the result. */

@@ -11,6 +11,7 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.redis.AppendFsync;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
@@ -81,7 +82,7 @@ class RedisChaosTest {
         assertThat(entries(results, "result")).containsExactly("3 of 3 runs had a fault");
     }
 
-    @EmbeddedRedis(cluster = false, appendFsync = AppendFsync.ALWAYS, scope = RedisScope.METHOD)
+    @EmbeddedRedis(cluster = false, appendFsync = AppendFsync.ALWAYS, lifetime = Lifetime.METHOD)
     static class SyncedTestCase {
         @ChaosTest(runs = 3, everyMillis = 30)
         void test(World world, Storm storm, RedisCluster redis, RedisClient client) {
@@ -101,7 +102,7 @@ class RedisChaosTest {
                 .contains("has 1 of ", "POWER_LOSS of redis-1");
     }
 
-    @EmbeddedRedis(cluster = false, appendFsync = AppendFsync.NO, scope = RedisScope.METHOD)
+    @EmbeddedRedis(cluster = false, appendFsync = AppendFsync.NO, lifetime = Lifetime.METHOD)
     static class UnsyncedTestCase {
         @ChaosTest(runs = 2, everyMillis = 100, faults = FaultKind.POWER_LOSS)
         void test(World world, Storm storm, RedisCluster redis, RedisClient client) {

@@ -6,7 +6,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.redis.junit.RedisScope;
+import io.embeddedcluster.world.Lifetime;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -32,7 +32,7 @@ import redis.clients.jedis.util.SafeEncoder;
         replicasPerMaster = 2,
         sentinels = 1,
         sentinelConfig = "failover-timeout=10000",
-        scope = RedisScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class SentinelEventsTest {
 
     @Test

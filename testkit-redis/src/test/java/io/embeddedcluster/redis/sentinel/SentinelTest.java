@@ -7,7 +7,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.redis.junit.RedisScope;
+import io.embeddedcluster.world.Lifetime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import redis.clients.jedis.util.SafeEncoder;
         replicasPerMaster = 2,
         sentinels = 3,
         sentinelConfig = {"master-name=shop", "quorum=1"},
-        scope = RedisScope.METHOD)
+        lifetime = Lifetime.METHOD)
 class SentinelTest {
 
     private static Jedis connect(ClusterNode node) {

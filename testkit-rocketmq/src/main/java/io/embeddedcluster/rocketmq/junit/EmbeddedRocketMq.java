@@ -46,11 +46,4 @@ public @interface EmbeddedRocketMq {
 
     /** {@return how long the cluster lives} */
     Lifetime lifetime() default Lifetime.CLASS;
-
-    /**
-     * The older name of {@link #lifetime}.
-     *
-     * @hidden
-     */
-    RocketMqScope scope() default RocketMqScope.CLASS;
 }

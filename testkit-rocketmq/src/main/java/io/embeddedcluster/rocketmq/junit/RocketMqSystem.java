@@ -51,7 +51,7 @@ final class RocketMqSystem implements ClusterSystem<EmbeddedRocketMq, RocketMqCl
 
     @Override
     public Lifetime lifetime(EmbeddedRocketMq annotation) {
-        return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.CLASS);
+        return annotation.lifetime();
     }
 
     @Override

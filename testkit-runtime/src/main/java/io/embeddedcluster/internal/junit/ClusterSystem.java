@@ -33,20 +33,6 @@ public interface ClusterSystem<A extends Annotation, C extends RunningCluster> {
     Lifetime lifetime(A annotation);
 
     /**
-     * Reads the attribute {@code lifetime} of an annotation, and its older attribute {@code scope}.
-     *
-     * @throws ExtensionConfigurationException if the attributes contradict each other
-     */
-    static Lifetime lifetime(Lifetime lifetime, Enum<?> scope, Lifetime byDefault) {
-        Lifetime older = Lifetime.valueOf(scope.name());
-        if (lifetime != byDefault && older != byDefault && lifetime != older) {
-            throw new ExtensionConfigurationException(
-                    "lifetime " + lifetime + " and scope " + scope + " (expected: only lifetime)");
-        }
-        return lifetime == byDefault ? older : lifetime;
-    }
-
-    /**
      * Reads an annotation.
      *
      * @throws ExtensionConfigurationException if a value is not allowed; the message has the value and the allowed values

@@ -25,9 +25,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 public final class InheritedAnnotation<A extends Annotation> {
 
-    /** Two names of one attribute. A method does not inherit it, because its annotation asks for a separate cluster. */
-    private static final Set<String> LIFETIME = Set.of("lifetime", "scope");
-
     private final Class<A> type;
     private final AnnotatedElement place;
 
@@ -104,8 +101,8 @@ public final class InheritedAnnotation<A extends Annotation> {
         try {
             Set<String> names = new HashSet<>(
                     ClassFile.writtenAttributes(source.element(), type).get(source.index()));
-            if (place instanceof Method || names.stream().anyMatch(LIFETIME::contains)) {
-                names.addAll(LIFETIME);
+            if (place instanceof Method) {
+                names.add("lifetime"); // The annotation of a method asks for a separate cluster.
             }
             return new Written(source.annotation(), names);
         } catch (IOException e) {

@@ -33,11 +33,4 @@ public @interface EmbeddedZeroMq {
 
     /** {@return how long the link lives: {@code METHOD} or {@code CLASS}} */
     Lifetime lifetime() default Lifetime.METHOD;
-
-    /**
-     * The older name of {@link #lifetime}.
-     *
-     * @hidden
-     */
-    ZeroMqScope scope() default ZeroMqScope.METHOD;
 }

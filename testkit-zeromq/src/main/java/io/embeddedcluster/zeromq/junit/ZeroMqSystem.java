@@ -42,7 +42,7 @@ final class ZeroMqSystem implements ClusterSystem<EmbeddedZeroMq, ZeroMqLink> {
             throw new ExtensionConfigurationException(
                     "lifetime: SHARED, but only one socket can bind the endpoint of a link (expected: METHOD or CLASS)");
         }
-        return ClusterSystem.lifetime(annotation.lifetime(), annotation.scope(), Lifetime.METHOD);
+        return annotation.lifetime();
     }
 
     @Override

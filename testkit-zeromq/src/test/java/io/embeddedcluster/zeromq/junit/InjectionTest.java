@@ -2,6 +2,7 @@ package io.embeddedcluster.zeromq.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.WorldResource;
 import io.embeddedcluster.zeromq.ZeroMqLink;
@@ -12,8 +13,8 @@ import org.zeromq.SocketType;
 import org.zeromq.ZContext;
 import org.zeromq.ZMQ;
 
-/** A link of the scope CLASS serves both tests, and each test sees only its own messages and faults. */
-@EmbeddedZeroMq(name = "feed", seed = 7, scope = ZeroMqScope.CLASS)
+/** A link of the lifetime CLASS serves both tests, and each test sees only its own messages and faults. */
+@EmbeddedZeroMq(name = "feed", seed = 7, lifetime = Lifetime.CLASS)
 class InjectionTest {
     private static final Set<String> ENDPOINTS = new TreeSet<>();
 

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.junit5.ClusterScope;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EmbeddedCluster(
         brokers = 3,
         quorum = 3,
-        scope = ClusterScope.METHOD,
+        lifetime = Lifetime.METHOD,
         topics = @Topic(name = "orders", partitions = 3, replicationFactor = 3, config = "min.insync.replicas=2"))
 class CorrectStreamsGroupTest {
     private static final int ORDER_COUNT = 20;

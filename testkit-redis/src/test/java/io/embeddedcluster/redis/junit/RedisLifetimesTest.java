@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.redis.RedisCluster;
+import io.embeddedcluster.world.Lifetime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,9 +18,9 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** The annotation has the scopes, the inheritance and the failure report of the annotation for Kafka. */
+/** The annotation has the lifetimes, the inheritance and the failure report of the annotation for Kafka. */
 @Tag("versions")
-class RedisScopesTest {
+class RedisLifetimesTest {
 
     private static final Map<Class<?>, List<RedisCluster>> SEEN = new ConcurrentHashMap<>();
 
@@ -37,18 +38,18 @@ class RedisScopesTest {
 
     static class InheritingTestCase extends Parent {}
 
-    @EmbeddedRedis(cluster = false, scope = RedisScope.METHOD)
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)
     static class MethodTestCase extends Witness {}
 
-    @EmbeddedRedis(cluster = false, scope = RedisScope.SHARED)
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.SHARED)
     static class SharingTestCase extends Witness {
 
         @Nested
-        @EmbeddedRedis(cluster = false, scope = RedisScope.SHARED)
+        @EmbeddedRedis(cluster = false, lifetime = Lifetime.SHARED)
         class Meanwhile extends Witness {}
     }
 
-    @EmbeddedRedis(cluster = false, scope = RedisScope.SHARED)
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.SHARED)
     static class LaterTestCase extends Witness {}
 
     static class FailingTestCase {
