@@ -51,16 +51,14 @@ public final class MomentNames {
         return Shown.line(BINARY.matcher(beginning(name)).replaceAll(BYTES)) + (name.length() > MOST_CHARS ? CUT : "");
     }
 
-    /** {@return the {@link #general} name as earlier releases have printed it} Tests of users have such names. */
-    static String unmarked(String name) {
-        return beginning(GENERATED.matcher(name).replaceAll("#")).replaceAll("[\\p{Cntrl}\"\\\\]", "?");
-    }
-
     private static String beginning(String name) {
         return name.substring(0, Math.min(name.length(), MOST_CHARS));
     }
 
-    /** {@return a text that is equal for the {@link #general} and the {@link #unmarked} form of a name, also after the console has shown it} */
+    /**
+     * Returns a text that is equal for a name with and without its marks, also after the console has shown it. A stored {@code
+     * accepted-finds.txt} can have names without marks.
+     */
     public static String comparable(String text) {
         return Shown.line(text).replace(CUT, "").replace(BYTES, "?").replaceAll("[?\\x{FFFD}]+", "?");
     }

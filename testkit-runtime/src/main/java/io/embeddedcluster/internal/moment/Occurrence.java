@@ -135,7 +135,7 @@ public record Occurrence(
 
     /** {@return the name of the moment with one subject} */
     public String name(RequestSubject subject) {
-        return withSubject(subject) + actor(MomentNames::general);
+        return withSubject(subject) + actor();
     }
 
     /** {@return the name of the moment with one subject and any client id} */
@@ -168,7 +168,7 @@ public record Occurrence(
 
     /** {@return the name of the moment with any subject} */
     public String wideName() {
-        return request.api() + actor(MomentNames::general);
+        return request.api() + actor();
     }
 
     /** {@return the name of the moment with any subject and any client id} */
@@ -184,28 +184,18 @@ public record Occurrence(
     /** {@return whether a moment with this name stands for this occurrence} */
     public boolean isOf(String moment) {
         return moment.startsWith(request.api())
-                && (moment.equals(widestName())
-                        || isOf(moment, MomentNames::general)
-                        || isOf(moment, MomentNames::unmarked)
+                && (hasWideName(moment)
                         || subjects().stream()
                                 .anyMatch(subject -> Stream.of(name(subject), nameForAnyClient(subject))
-                                        .anyMatch(name -> moment.equals(withNumbers(name, subject)))));
-    }
-
-    private boolean isOf(String moment, UnaryOperator<String> form) {
-        String actor = actor(form);
-        return moment.equals(request.api() + actor)
-                || subjects().stream()
-                        .map(subject -> withSubject(subject, form))
-                        .anyMatch(step -> moment.equals(step + actor)
-                                || (instance.isEmpty() && moment.equals(step + ANY_CLIENT)));
+                                        .anyMatch(name ->
+                                                moment.equals(name) || moment.equals(withNumbers(name, subject)))));
     }
 
     /** Each run can give the work to another instance, so the name has only the application. */
-    private String actor(UnaryOperator<String> form) {
+    private String actor() {
         return application()
                 .map(name -> " by " + name)
-                .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + form.apply(request.clientId()));
+                .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + general(request.clientId()));
     }
 
     /** {@return a name without the parts that differ between two runs} */

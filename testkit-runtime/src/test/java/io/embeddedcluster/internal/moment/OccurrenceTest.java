@@ -29,22 +29,21 @@ class OccurrenceTest {
         assertThat(set.name(subject)).isEqualTo("SET of key " + present);
         assertThat(set.describe(1)).isEqualTo("SET of key " + present + " (call 1)");
         assertThat(set.isOf("SET of key " + present)).isTrue();
-        assertThat(set.isOf("SET of key " + earlier)).isTrue();
-        assertThat(set.isOf("SET of key " + earlier + " by any client")).isTrue();
+        assertThat(set.isOf("SET of key " + present + " by any client")).isTrue();
         assertThat(set.isOf("SET of key other")).isFalse();
         assertThat(MomentNames.comparable(present)).isEqualTo(MomentNames.comparable(earlier));
         assertThat(MomentNames.contains(present + " by shop", earlier + " by")).isTrue();
     }
 
     @Test
-    void binaryPartsHaveAMarkAndTheEarlierNameStillAims() {
+    void binaryPartsHaveAMarkThatAnAcceptedFindMayLack() {
         String magic = new String(new byte[] {(byte) 0xac, (byte) 0xed}, StandardCharsets.UTF_8);
 
         assertNames(magic + "\0\5t\0\6visits", "[bytes]t[bytes]visits", magic + "??t??visits");
     }
 
     @Test
-    void cutNameHasAMarkAndTheEarlierNameStillAims() {
+    void cutNameHasAMarkThatAnAcceptedFindMayLack() {
         String longest = "k".repeat(80);
 
         assertNames(longest, longest, longest);
