@@ -38,7 +38,10 @@ class SpecTest {
 
     @Test
     void brokersAndQuorumNodesOnNeighbouringPorts() {
-        start(23_000, 23_003);
+        try (Cluster cluster = start(23_000, 23_003)) {
+            assertThat(cluster.bootstrapServers()).isEqualTo("127.0.0.1:23001,127.0.0.1:23002,127.0.0.1:23003");
+            assertThat(cluster.quorumConnectString()).isEqualTo("127.0.0.1:23004,127.0.0.1:23005,127.0.0.1:23006");
+        }
     }
 
     @ParameterizedTest
@@ -110,13 +113,12 @@ class SpecTest {
                 .hasMessageContaining("brokers: 0");
     }
 
-    private static void start(int brokerPortBase, int quorumPortBase) {
-        Cluster.builder()
+    private static Cluster start(int brokerPortBase, int quorumPortBase) {
+        return Cluster.builder()
                 .brokers(3)
                 .quorum(3)
                 .brokerPortBase(brokerPortBase)
                 .quorumPortBase(quorumPortBase)
-                .start()
-                .close();
+                .start();
     }
 }
