@@ -2,10 +2,10 @@ package io.embeddedcluster;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
-import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.NothingComparedException;
@@ -131,14 +131,15 @@ public final class EffectsCheck<T> {
         return FaultTimes.of(engine.journal()::entries);
     }
 
-    private CheckResult result(String causes, Function<List<ReportedEffect>, List<Finding>> check) {
+    private CheckResult result(String causes, Function<List<ReportedEffect>, EffectResult> check) {
         engine.requireOpen();
         EffectLog log = engine.effects();
         try {
             return ClusterParts.of(cluster)
                     .active()
                     .check(() -> FindingsResult.ofEffects(
-                            log.count(list) + " effects " + list + " for " + causes, log.check(list, check)));
+                            log.count(list) + " effects " + list + " for " + causes,
+                            log.check(list, check.andThen(EffectResult::findings))));
         } catch (EngineException | NothingComparedException e) {
             throw new ClusterStateException(String.valueOf(e.getMessage()), e);
         }

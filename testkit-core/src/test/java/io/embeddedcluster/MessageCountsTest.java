@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.time.Duration;
@@ -43,12 +44,13 @@ class MessageCountsTest {
                 cluster.await()
                         .until(
                                 "the topic has two records",
-                                () -> data.messageCounts().equals(Map.of("topic orders", new MessageCounts(2, 0))));
+                                () -> data.messageCounts()
+                                        .equals(Map.of(Place.topic("orders"), new MessageCounts(2, 0))));
 
                 shipper.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(3)));
             }
 
-            assertThat(data.messageCounts()).isEqualTo(Map.of("topic orders", new MessageCounts(2, 1)));
+            assertThat(data.messageCounts()).isEqualTo(Map.of(Place.topic("orders"), new MessageCounts(2, 1)));
             cluster.brokers().forEach(Broker::kill);
             assertThat(data.messageCounts()).isEmpty();
         }

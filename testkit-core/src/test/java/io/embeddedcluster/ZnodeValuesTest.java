@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fixture.ZooKeeperSession;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,10 +32,10 @@ class ZnodeValuesTest {
 
                 assertThat(ClusterParts.of(cluster).data().values())
                         .contains(Map.of(
-                                "znode /config/shop", List.of("open"),
-                                "znode /jobs/job-#", List.of("coat", "hat"),
-                                "znode /jobs/job-#/state", List.of("done"),
-                                "znode /user-1234567890", List.of("")));
+                                new Place(Place.Kind.ZNODE, "/config/shop"), List.of("open"),
+                                new Place(Place.Kind.ZNODE, "/jobs/job-#"), List.of("coat", "hat"),
+                                new Place(Place.Kind.ZNODE, "/jobs/job-#/state"), List.of("done"),
+                                new Place(Place.Kind.ZNODE, "/user-1234567890"), List.of("")));
             }
             cluster.quorum().forEach(ClusterNode::kill);
             assertThat(ClusterParts.of(cluster).data().values()).isEmpty();

@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.sql.Sql;
@@ -75,7 +76,7 @@ class PostgresContainerTest {
             assertThat(ClusterParts.of(ContainerDatabase.all().get(0).member().cluster())
                             .data()
                             .values())
-                    .contains(Map.of("table shipments", List.of("coat", "sample")));
+                    .contains(Map.of(new Place(Place.Kind.TABLE, "shipments"), List.of("coat", "sample")));
             assertThat(sql.queryForObject("show work_mem", String.class)).isEqualTo("7MB");
             assertThat(connect(url.replace("My-Shop", "other"), "test")
                             .queryForObject("select amount from stock", Integer.class))

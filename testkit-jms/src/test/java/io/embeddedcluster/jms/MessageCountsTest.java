@@ -3,6 +3,7 @@ package io.embeddedcluster.jms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import jakarta.jms.JMSException;
@@ -33,11 +34,15 @@ class MessageCountsTest extends CheckTestBase {
                 .until(
                         "one order waits",
                         () -> new MessageCounts(2, 1)
-                                .equals(data.messageCounts().get("queue orders")));
+                                .equals(data.messageCounts().get(Place.queue("orders"))));
         assertThat(data.messageCounts())
-                .containsEntry("topic news", new MessageCounts(1, 1))
-                .allSatisfy((name, counts) ->
-                        assertThat(name).isIn("queue orders", "topic news", "queue DLQ", "queue ExpiryQueue"));
+                .containsEntry(Place.topic("news"), new MessageCounts(1, 1))
+                .allSatisfy((name, counts) -> assertThat(name)
+                        .isIn(
+                                Place.queue("orders"),
+                                Place.topic("news"),
+                                Place.queue("DLQ"),
+                                Place.queue("ExpiryQueue")));
 
         MessageConsumer first = shop.createConsumer(shop.createTopic("gossip"));
         shop.createProducer(shop.createTopic("gossip")).send(shop.createTextMessage("a rumour"));

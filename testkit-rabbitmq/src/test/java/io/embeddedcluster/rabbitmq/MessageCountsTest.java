@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
@@ -32,8 +33,8 @@ class MessageCountsTest {
         channel.basicReject(channel.basicGet("orders", false).getEnvelope().getDeliveryTag(), false);
         channel.basicGet("orders", false);
 
-        Map<String, MessageCounts> expected =
-                Map.of("queue orders", new MessageCounts(3, 2), "queue dead", new MessageCounts(1, 1));
+        Map<Place, MessageCounts> expected =
+                Map.of(Place.queue("orders"), new MessageCounts(3, 2), Place.queue("dead"), new MessageCounts(1, 1));
         rabbit.await()
                 .until("the counts are " + expected, () -> data.messageCounts().equals(expected));
     }
@@ -69,6 +70,6 @@ class MessageCountsTest {
                                 .equals(ClusterParts.of(rabbit)
                                         .data()
                                         .messageCounts()
-                                        .get("queue retry")));
+                                        .get(Place.queue("retry"))));
     }
 }

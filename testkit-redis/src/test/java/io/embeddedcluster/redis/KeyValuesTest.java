@@ -3,6 +3,7 @@ package io.embeddedcluster.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import redis.clients.jedis.StreamEntryID;
 /** The keys that an exploration compares. */
 class KeyValuesTest {
 
-    private static Optional<Map<String, List<String>>> values(RedisCluster redis) {
+    private static Optional<Map<Place, List<String>>> values(RedisCluster redis) {
         return ClusterParts.of(redis).data().values();
     }
 
@@ -39,12 +40,12 @@ class KeyValuesTest {
 
             assertThat(values(redis))
                     .contains(Map.of(
-                            "key string", List.of("coat"),
-                            "key list", List.of("hat", "hat"),
-                            "key set", List.of("coat", "hat"),
-                            "key sorted", List.of("coat"),
-                            "key hash", List.of("coat=2"),
-                            "key stream", List.of("item=coat, size=M")));
+                            new Place(Place.Kind.KEY, "string"), List.of("coat"),
+                            new Place(Place.Kind.KEY, "list"), List.of("hat", "hat"),
+                            new Place(Place.Kind.KEY, "set"), List.of("coat", "hat"),
+                            new Place(Place.Kind.KEY, "sorted"), List.of("coat"),
+                            new Place(Place.Kind.KEY, "hash"), List.of("coat=2"),
+                            new Place(Place.Kind.KEY, "stream"), List.of("item=coat, size=M")));
         }
     }
 
@@ -57,10 +58,12 @@ class KeyValuesTest {
             client.select(2);
             client.rpush("full", numbers(1_001));
 
-            Map<String, List<String>> values = values(redis).orElseThrow();
-            assertThat(values.get("key long")).doesNotHaveDuplicates().allMatch(text -> text.length() <= 120);
-            assertThat(values.get("key full")).hasSize(1_000);
-            assertThat(values.get("key full in database 2")).containsExactly("more than 1,000 values");
+            Map<Place, List<String>> values = values(redis).orElseThrow();
+            assertThat(values.get(new Place(Place.Kind.KEY, "long")))
+                    .doesNotHaveDuplicates()
+                    .allMatch(text -> text.length() <= 120);
+            assertThat(values.get(new Place(Place.Kind.KEY, "full"))).hasSize(1_000);
+            assertThat(values.get(new Place(Place.Kind.KEY, "2", "full"))).containsExactly("more than 1,000 values");
 
             client.mset(numbers(2 * 997));
             assertThat(values(redis).orElseThrow()).hasSize(1_000);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -100,7 +101,7 @@ class DataSourcesTest {
         assertThat(JoinedWorld.of(world).links())
                 .filteredOn(each -> each.nodes().get(0).name().equals(link))
                 .map(each -> ClusterParts.of(each).data().values().orElseThrow())
-                .containsExactly(Map.of("table orders", List.of("coat", "hat")));
+                .containsExactly(Map.of(new Place(Place.Kind.TABLE, "orders"), List.of("coat", "hat")));
     }
 
     /** Spring would start without its tables, which production has before the start. */

@@ -9,6 +9,7 @@ import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.world.World;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +66,8 @@ class CommittedWorkTest {
                             default -> step;
                         });
             }
-            return Work.of(joined, log).due();
+            return Work.of(joined, log).due().entrySet().stream()
+                    .collect(Collectors.toMap(due -> due.getKey().toString(), Map.Entry::getValue));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EmbeddedCluster(brokers = 1)
 class TableValuesTest {
 
-    private static Optional<Map<String, List<String>>> values(World world) {
+    private static Optional<Map<Place, List<String>>> values(World world) {
         return ClusterParts.of(JoinedWorld.of(world).links().get(0)).data().values();
     }
 
@@ -48,7 +49,7 @@ class TableValuesTest {
         h2(world, ";INIT=create table if not exists users as select 'anna' author, 'hunter2' api_token, 7 visits");
         String row = values(world)
                 .orElseThrow()
-                .getOrDefault("table users", List.of())
+                .getOrDefault(new Place(Place.Kind.TABLE, "users"), List.of())
                 .get(0);
 
         assertThat(row).contains("hunter2");
@@ -58,7 +59,7 @@ class TableValuesTest {
     @Test
     void scriptOfAUrlDoesNotRunAgain(World world) {
         h2(world, ";INIT=create table if not exists logins (n int)\\;insert into logins values (1);LOCK_TIMEOUT=9");
-        assertThat(values(world)).contains(Map.of("table logins", List.of("1")));
+        assertThat(values(world)).contains(Map.of(new Place(Place.Kind.TABLE, "logins"), List.of("1")));
     }
 
     @Test
@@ -126,9 +127,9 @@ class TableValuesTest {
 
             assertThat(values(world))
                     .contains(Map.of(
-                            "table orders", List.of("coat, 0xff", "hat, null", "hat, null"),
-                            "table visits", List.of(""),
-                            "table outbox", List.of()));
+                            new Place(Place.Kind.TABLE, "orders"), List.of("coat, 0xff", "hat, null", "hat, null"),
+                            new Place(Place.Kind.TABLE, "visits"), List.of(""),
+                            new Place(Place.Kind.TABLE, "outbox"), List.of()));
             assertThat(world.history().operations())
                     .noneMatch(each -> each.function().equals("select"));
         }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.text.Secrets;
@@ -25,7 +26,7 @@ final class ZnodeValues {
             boolean isOwn = path.equals(ZnodePath.ROOT) || (path + "/").startsWith(ZnodeTree.ZOOKEEPER + "/");
             if (!isOwn && znode.ephemeralOwner() == EphemeralOwner.NONE && !isLeftOut.test(path)) {
                 values.add(
-                        "znode " + withoutNumbers(tree, path),
+                        new Place(Place.Kind.ZNODE, withoutNumbers(tree, path)),
                         Stream.of(znode).map(each -> Secrets.labelled(path, text(each))));
             }
         });

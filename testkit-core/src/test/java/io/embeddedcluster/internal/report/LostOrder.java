@@ -57,11 +57,13 @@ final class LostOrder extends StagedCluster {
                         "1",
                         List.of("{\"id\":\"order-1\"}"),
                         "orders",
+                        "orders",
                         true,
                         List.of(new MessageStory.Step(MessageStory.Stage.OTHER, "stored in orders", "", 8_000))),
                 new MessageStory(
                         "2",
                         List.of("{\"id\":\"order-10\"}"),
+                        "other",
                         "other",
                         true,
                         List.of(new MessageStory.Step(MessageStory.Stage.OTHER, "stored in other", "", 9_000))));

@@ -3,6 +3,7 @@ package io.embeddedcluster.rocketmq.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import java.util.Map;
@@ -22,12 +23,16 @@ class MessageCountsTest extends WithClients {
         shop.send(new Message(ORDERS, new byte[1]));
         assertThat(data.messageCounts())
                 .isEqualTo(Map.of(
-                        "topic orders", new MessageCounts(2, 0), "topic %DLQ%" + GROUP, new MessageCounts(0, 0)));
+                        Place.topic("orders"),
+                        new MessageCounts(2, 0),
+                        Place.topic("%DLQ%" + GROUP),
+                        new MessageCounts(0, 0)));
 
         DefaultLitePullConsumer audit = pullConsumer();
         audit.setAutoCommit(false);
         audit.subscribe(ORDERS, "*");
         audit.start();
-        eventually(() -> assertThat(data.messageCounts()).containsEntry("topic orders", new MessageCounts(2, 2)));
+        eventually(
+                () -> assertThat(data.messageCounts()).containsEntry(Place.topic("orders"), new MessageCounts(2, 2)));
     }
 }

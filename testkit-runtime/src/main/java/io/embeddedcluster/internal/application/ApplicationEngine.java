@@ -177,10 +177,7 @@ public final class ApplicationEngine extends LiveEngine {
     }
 
     void died(String instance, String what, Throwable problem) {
-        String reason = problem instanceof InstanceProcess.EndedException
-                ? problem.getMessage()
-                : "its " + what + " of " + problem;
-        unreportedDeaths.add(new InstanceFailure(instance + " has failed: " + reason, problem));
+        unreportedDeaths.add(InstanceFailure.ofThread(instance, what, problem));
         journal().record(instance, DIED, what + ": " + problem);
     }
 
@@ -272,11 +269,11 @@ public final class ApplicationEngine extends LiveEngine {
         return instances.stream()
                 .filter(InstanceControl::hasThreads)
                 .findFirst()
-                .map(instance -> new InstanceFailure(
-                        "close() of " + instance.name() + " has not returned within "
-                                + DurationText.of(Incarnation.FORCE_LIMIT)
-                                + ", although its threads were interrupted (expected: a close() that ends the threads of the instance)",
-                        null));
+                .map(
+                        instance -> new InstanceFailure(
+                                "close() of " + instance.name() + " has not returned within "
+                                        + DurationText.of(Incarnation.FORCE_LIMIT)
+                                        + ", although its threads were interrupted (expected: a close() that ends the threads of the instance)"));
     }
 
     private final class Handle implements Application {

@@ -122,12 +122,13 @@ final class InstanceControl implements NodeControl {
                         next,
                         new InstanceFailure(
                                 "the factory of " + name() + " has not returned within " + DurationText.of(START_LIMIT)
-                                        + " (expected: a factory that starts threads, and returns)",
-                                null));
+                                        + " (expected: a factory that starts threads, and returns)"));
             }
         } catch (CompletionException problem) {
             throw failed(
-                    next, new InstanceFailure(name() + " cannot start: " + problem.getCause(), problem.getCause()));
+                    next,
+                    new InstanceFailure(
+                            name() + " cannot start", String.valueOf(problem.getCause()), problem.getCause()));
         }
     }
 

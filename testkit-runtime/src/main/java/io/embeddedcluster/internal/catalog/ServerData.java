@@ -9,18 +9,18 @@ import java.util.function.Predicate;
 /** Gives the record of a run the data and the knowledge of the servers. Threading: any thread but an event loop. */
 public interface ServerData {
 
-    /** {@return the counts of each topic and queue of the application, under a name such as {@code topic orders}; empty if only the requests are known} */
-    default Map<String, MessageCounts> messageCounts() {
+    /** {@return the counts of each topic and queue of the application; empty if only the requests are known} */
+    default Map<Place, MessageCounts> messageCounts() {
         return Map.of();
     }
 
     /**
-     * Returns the lasting data of the application: for each place, such as {@code table orders}, its values in any order. The map is empty if the
+     * Returns the lasting data of the application: for each place, its values in any order. The map is empty if the
      * engine cannot look inside. The call changes nothing, never throws, and has a deadline for each wait.
      *
      * @return empty if the data cannot be read now, or has more places than {@link StoredValues} takes
      */
-    default Optional<Map<String, List<String>>> values() {
+    default Optional<Map<Place, List<String>>> values() {
         return Optional.of(Map.of());
     }
 

@@ -16,10 +16,10 @@ public final class StoredValues {
 
     private static final List<String> TOO_MANY = List.of("more than 1,000 values");
 
-    private final Map<String, List<String>> places = new TreeMap<>();
+    private final Map<Place, List<String>> places = new TreeMap<>();
 
     /** Adds values to a place. A long value is cut, and gets a digest. */
-    public void add(String place, Stream<String> values) {
+    public void add(Place place, Stream<String> values) {
         if (!hasTooManyPlaces()) {
             List<String> known = places.computeIfAbsent(place, first -> new ArrayList<>());
             values.limit(MAX_COUNT + 1L - known.size()).map(RecordText::of).forEach(known::add);
@@ -32,11 +32,11 @@ public final class StoredValues {
     }
 
     /** {@return the sorted values of each place; empty if there are too many places} */
-    public Optional<Map<String, List<String>>> result() {
+    public Optional<Map<Place, List<String>>> result() {
         if (hasTooManyPlaces()) {
             return Optional.empty();
         }
-        Map<String, List<String>> all = new TreeMap<>(places);
+        Map<Place, List<String>> all = new TreeMap<>(places);
         all.replaceAll((place, values) ->
                 values.size() > MAX_COUNT ? TOO_MANY : values.stream().sorted().toList());
         return Optional.of(all);

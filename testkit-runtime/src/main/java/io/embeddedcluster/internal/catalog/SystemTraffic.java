@@ -49,8 +49,13 @@ public class SystemTraffic {
     }
 
     /** {@return whether a message to this subject can end up in the topic or queue with this name} */
-    public boolean mayLeadTo(RequestSubject target, String queue) {
-        return target.name().equals(queue);
+    public final boolean mayLeadTo(RequestSubject target, String queue) {
+        return isRouted(target) || target.name().equals(queue);
+    }
+
+    /** {@return whether a message to this subject can end up in any topic or queue, and not only in the one with its name} */
+    public boolean isRouted(RequestSubject target) {
+        return false;
     }
 
     /** {@return whether the answer to a request shows that an application without effects makes progress} */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** Compares the effects of one list with their causes. It judges only what has happened since the world began. Threading: one thread. */
 public final class CauseCheck {
@@ -42,6 +41,7 @@ public final class CauseCheck {
     private final Set<String> earlierEffects = new HashSet<>();
 
     private final List<Finding> findings = new ArrayList<>();
+    private Optional<EffectStory> harm = Optional.empty();
 
     private CauseCheck(EffectQuery query, boolean areNamed, List<Cause> all, List<ReportedEffect> reported) {
         this.query = query;
@@ -63,7 +63,7 @@ public final class CauseCheck {
      *
      * @param reported the effects of all lists, oldest first
      */
-    public static List<Finding> ofList(EffectQuery query, String causeList, List<ReportedEffect> reported) {
+    public static EffectResult ofList(EffectQuery query, String causeList, List<ReportedEffect> reported) {
         if (causeList.equals(query.list())) {
             throw new IllegalArgumentException(
                     "the effects " + causeList + " are compared with themselves (expected: another list)");
@@ -100,7 +100,7 @@ public final class CauseCheck {
      * @param mayLackCauses whether the queues may have had messages that the history has not seen
      * @param reported the effects of all lists, oldest first
      */
-    public static List<Finding> ofMessages(
+    public static EffectResult ofMessages(
             EffectQuery query,
             boolean areNamed,
             List<Cause> causes,
@@ -112,7 +112,7 @@ public final class CauseCheck {
             check.withoutCauses(
                     "the history has not seen the messages (expected: history = true, or effects(…) before the first message)");
         }
-        return check.findings.isEmpty() ? check.judge() : check.findings;
+        return check.findings.isEmpty() ? check.judge() : check.result();
     }
 
     private void withoutCauses(String reason) {
@@ -143,12 +143,12 @@ public final class CauseCheck {
         add(
                 UNMATCHED,
                 Finding.Status.UNKNOWN,
-                had(effect.value()) + ", but " + reason,
+                had(effect.value()).plus(", but " + reason).text(),
                 effect.micros(),
                 effect.micros());
     }
 
-    private List<Finding> judge() {
+    private EffectResult judge() {
         if (query.guarantee() == Guarantee.IN_ORDER_PER_KEY) {
             order();
         } else {
@@ -157,7 +157,11 @@ public final class CauseCheck {
             requireCause();
         }
         findings.sort(Comparator.comparing(Finding::status));
-        return findings;
+        return result();
+    }
+
+    private EffectResult result() {
+        return new EffectResult(findings, harm);
     }
 
     /** A cause without a confirmation needs no effect. */
@@ -190,10 +194,10 @@ public final class CauseCheck {
                     "its text does not show whether it belongs to " + name
                             + " (the check compares texts, so an effect needs a toString() that names its work)");
         } else {
-            add(
+            broken(
                     MISSING,
-                    Finding.Status.BROKEN,
-                    name + " was never " + query.list() + reason(cause.whyNever()),
+                    EffectStory.never(query.list(), cause.name())
+                            .because(cause.whyNever().get()),
                     cause.micros(),
                     query.nowMicros());
         }
@@ -207,11 +211,6 @@ public final class CauseCheck {
                 .filter(effect -> !causes.containsKey(effect.value())
                         && (namesObject || ReportedEffect.namesObject(effect.value())))
                 .findFirst();
-    }
-
-    private static String reason(Supplier<String> why) {
-        String text = why.get();
-        return text.isEmpty() ? "" : ": " + text;
     }
 
     private EqualMessages<Cause> equal(String name) {
@@ -228,18 +227,17 @@ public final class CauseCheck {
                 && !earlierEffects.contains(name);
         EqualMessages<Cause> equal = equal(name);
         equal.shortage(same.size())
-                .ifPresent(shortage -> add(
-                        MISSING,
-                        Finding.Status.BROKEN,
-                        had(name) + shortage,
-                        present.get(0).micros(),
-                        query.nowMicros()));
+                .ifPresent(shortage ->
+                        broken(MISSING, had(name).plus(shortage), present.get(0).micros(), query.nowMicros()));
         if (query.guarantee() == Guarantee.EXACTLY_ONCE && equal.isExceededBy(same.size() - (isOneLeft ? 1 : 0))) {
-            add(
+            broken(
                     DOUBLED,
-                    Finding.Status.BROKEN,
-                    had(name) + " " + EqualMessages.times(same.size())
-                            + (present.isEmpty() ? "" : reason(present.get(0).whyTwice())),
+                    had(name)
+                            .plus(" " + EqualMessages.times(same.size()))
+                            .because(
+                                    present.isEmpty()
+                                            ? ""
+                                            : present.get(0).whyTwice().get()),
                     same.get(0).micros(),
                     same.get(1).micros());
         } else if (equal.isInDoubt(same.size(), query.guarantee())) {
@@ -267,11 +265,9 @@ public final class CauseCheck {
             if (ahead.micros() > cause.micros() && !work.equal().matches(work.effectCount())) {
                 unmatched(work.effect(), work.equal().doubt());
             } else if (ahead.micros() > cause.micros()) {
-                add(
+                broken(
                         REORDERED,
-                        Finding.Status.BROKEN,
-                        had(cause.name()) + " after " + RecordText.quoted(ahead.name()) + ", but it came first into "
-                                + cause.source(),
+                        had(cause.name()).after(ahead.name()).plus(", but it came first into " + cause.source()),
                         cause.micros(),
                         work.effect().micros());
             }
@@ -289,8 +285,13 @@ public final class CauseCheck {
                 .toList();
     }
 
-    private String had(String name) {
-        return RecordText.quoted(name) + " was " + query.list();
+    private EffectStory had(String name) {
+        return EffectStory.had(query.list(), name);
+    }
+
+    private void broken(String name, EffectStory story, long beginMicros, long endMicros) {
+        harm = harm.or(() -> Optional.of(story));
+        add(name, Finding.Status.BROKEN, story.text(), beginMicros, endMicros);
     }
 
     private void add(String name, Finding.Status status, String story, long beginMicros, long endMicros) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.effect;
 
+import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
@@ -35,6 +36,7 @@ public final class EffectLog implements AutoCloseable {
     private volatile Map<String, Long> counts = new ConcurrentHashMap<>();
 
     private final List<EffectWatcher> watchers = new CopyOnWriteArrayList<>();
+    private volatile Map<CheckResult, EffectStory> latestHarm = Map.of();
     private boolean isClosed;
 
     /** Makes an empty log. */
@@ -142,6 +144,16 @@ public final class EffectLog implements AutoCloseable {
     /** {@return the findings of the latest check of each list} */
     public List<Finding> findings() {
         return latestFindings.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Keeps the story of the first anomaly of a failed check, until the next check fails. */
+    public void noteHarm(CheckResult failed, EffectStory harm) {
+        latestHarm = Map.of(failed, harm);
+    }
+
+    /** {@return the story of the first anomaly of a result; empty unless it is the result of the latest failed check of effects} */
+    public Optional<EffectStory> harmOf(CheckResult failed) {
+        return Optional.ofNullable(latestHarm.get(failed));
     }
 
     /** {@return the checks that a test has asked for and has not run} */

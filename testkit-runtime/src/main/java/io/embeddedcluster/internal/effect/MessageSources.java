@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.effect;
 
-import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.world.Message;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +16,8 @@ public interface MessageSources {
      *
      * @param naming the test's own rule for the effect of a message
      * @param effects of all lists, oldest first
-     * @return the reasons why the answer is no, or unknown; the most serious first
      */
-    List<Finding> check(
+    EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,

@@ -9,9 +9,11 @@ import java.util.function.LongUnaryOperator;
  * @param id names the message in the findings of this run; another run can have other ids
  * @param contents the beginnings of its fields, such as its key and its value
  * @param place the name of the topic or queue
+ * @param lane the partition of a Kafka record, or else the place. Only the messages of one lane have an order
  * @param isStored false if the place has refused the message, or if a partition has lost or aborted it
  */
-public record MessageStory(String id, List<String> contents, String place, boolean isStored, List<Step> steps) {
+public record MessageStory(
+        String id, List<String> contents, String place, String lane, boolean isStored, List<Step> steps) {
 
     /** A page follows so many messages of one cluster. */
     public static final int MOST = 1_000;
@@ -42,17 +44,13 @@ public record MessageStory(String id, List<String> contents, String place, boole
         OTHER
     }
 
-    /** {@return the partition of a Kafka record, which its id begins with; for other messages, the place} */
-    public String lane() {
-        return id.startsWith(place + "-") && id.contains("@") ? id.substring(0, id.lastIndexOf('@')) : place;
-    }
-
     /** {@return the same story on another clock} */
     public MessageStory at(LongUnaryOperator otherMicros) {
         return new MessageStory(
                 id,
                 contents,
                 place,
+                lane,
                 isStored,
                 steps.stream()
                         .map(step -> new Step(

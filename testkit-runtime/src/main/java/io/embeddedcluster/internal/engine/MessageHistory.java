@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.NothingComparedException;
@@ -58,7 +59,7 @@ public abstract class MessageHistory extends EngineHistory implements MessageSou
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,

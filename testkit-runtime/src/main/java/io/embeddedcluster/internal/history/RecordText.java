@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns keys, values and effects into texts of a limited length. Different originals give different texts. */
@@ -17,10 +20,11 @@ public final class RecordText {
     private static final int MAX_CHARACTERS = 120;
     private static final int SHOWN_CHARACTERS = 80;
     private static final int DIGEST_BYTES = 16;
+    private static final String SEPARATOR = ", ";
 
     /** Kafka's serializers write an int or a long like this. Bytes of 128 and more are no UTF-8, so such a number is hexadecimal already. */
     private static final Pattern BINARY_NUMBER =
-            Pattern.compile("(?<=^|, )\\x00(\\p{ASCII}{7}|\\p{ASCII}{3})(?=\\z|, )");
+            Pattern.compile("(?<=^|" + SEPARATOR + ")\\x00(\\p{ASCII}{7}|\\p{ASCII}{3})(?=\\z|" + SEPARATOR + ")");
 
     private RecordText() {}
 
@@ -49,6 +53,16 @@ public final class RecordText {
         }
         // A history stores UTF-8, which cannot hold half of a surrogate pair.
         return new String(shown.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    /** {@return one value for the fields of a message, or for the cells of a row} */
+    public static String joined(Stream<String> fields) {
+        return fields.collect(Collectors.joining(SEPARATOR));
+    }
+
+    /** {@return the fields of a value} The application can have joined some of them itself, in one field. */
+    public static List<String> fields(String value) {
+        return List.of(value.split(SEPARATOR, -1));
     }
 
     /** {@return a text for a message: in quotes, on one line, and without secrets} A field with the bytes of a small number shows this number. */

@@ -10,6 +10,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.LongFaults;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
@@ -106,7 +107,7 @@ final class HttpAdapter extends SystemAdapter {
     }
 
     @Override
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return stub.log().writes();
     }
 

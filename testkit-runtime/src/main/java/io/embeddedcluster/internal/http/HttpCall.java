@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.http;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Phrase;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import java.nio.ByteBuffer;
@@ -56,8 +58,18 @@ public record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean has
         return method() + " " + route();
     }
 
+    Place endpoint() {
+        return new Place(Place.Kind.ENDPOINT, method(), route());
+    }
+
     EdgeRequest atEdge(String peer) {
-        return new EdgeRequest(method(), peer, "", 0, new TreeSet<>(Set.of(RequestSubject.phrase(route()))), false);
+        return new EdgeRequest(
+                method(),
+                peer,
+                "",
+                0,
+                new TreeSet<>(Set.of(RequestSubject.phrase(route(), Phrase.about(route())))),
+                false);
     }
 
     /** {@return what distinguishes this request from the other requests of its moment} */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.http;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ final class StubLog {
     synchronized void add(HttpCall call) {
         hasRequests = true;
         if (!call.isSafe()) {
-            writes.add("endpoint " + call.moment(), Stream.of(call.value()));
+            writes.add(call.endpoint(), Stream.of(call.value()));
         }
     }
 
@@ -29,7 +30,7 @@ final class StubLog {
         return hasRequests;
     }
 
-    synchronized Optional<Map<String, List<String>>> writes() {
+    synchronized Optional<Map<Place, List<String>>> writes() {
         return writes.result();
     }
 

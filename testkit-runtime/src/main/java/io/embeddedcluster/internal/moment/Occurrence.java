@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.moment;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -150,20 +151,26 @@ public record Occurrence(
     }
 
     /** {@return the name of the step with one subject} */
-    public String withSubject(RequestSubject subject) {
+    public StepName stepName(RequestSubject subject) {
+        return new StepName(request.api(), isEffect() ? subject : subject.renamed(MomentNames::general));
+    }
+
+    private String withSubject(RequestSubject subject) {
         return withSubject(subject, MomentNames::general);
     }
 
     private String withSubject(RequestSubject subject, UnaryOperator<String> form) {
-        String kind = subject.kind().isEmpty() ? "" : "of " + subject.kind() + " ";
-        return request.api() + " " + (isEffect() ? subject.name() : kind + form.apply(subject.name()));
+        return new StepName(
+                        request.api(),
+                        isEffect() ? subject : new RequestSubject(subject.kind(), form.apply(subject.name())))
+                .toString();
     }
 
     /** {@return a name for each subject, without the client} */
-    public List<String> stepNames() {
+    public List<StepName> stepNames() {
         return request.subjects().isEmpty()
-                ? List.of(request.api())
-                : subjects().stream().map(this::withSubject).distinct().toList();
+                ? List.of(new StepName(request.api(), null))
+                : subjects().stream().map(this::stepName).distinct().toList();
     }
 
     /** {@return the name of the moment with any subject} */

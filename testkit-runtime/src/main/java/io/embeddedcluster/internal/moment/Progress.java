@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.edge.Verdict;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +15,7 @@ public final class Progress implements Moments.Listener, AutoCloseable {
 
     private static final int MOST_KINDS = 2_000;
     private static final int MOST_TIMES = 100_000;
+    private static final StepName FURTHER_KINDS = new StepName("", null);
 
     /** Says which writes, receipts and effects are progress. */
     public interface Rule {
@@ -22,12 +24,12 @@ public final class Progress implements Moments.Listener, AutoCloseable {
          *
          * @param number of the step among the steps of its kind, from 1
          */
-        boolean counts(Occurrence step, String kind, int number);
+        boolean counts(Occurrence step, StepName kind, int number);
     }
 
     private final Rule rule;
     private final long beginNanos = System.nanoTime();
-    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<StepName, Integer> numbers = new HashMap<>();
     private final NavigableSet<Long> times = new TreeSet<>();
     private long count;
     private long writeCount;
@@ -49,12 +51,14 @@ public final class Progress implements Moments.Listener, AutoCloseable {
         boolean isWork = step.isEffect()
                 || step.member().traffic().showsProgress(step.request().api());
         if (isWork && step.isStep(step.role())) {
-            String kind = step.stepNames().get(0);
+            StepName kind = step.stepNames().get(0);
             if (rule.counts(
                     step,
                     kind,
                     numbers.merge(
-                            numbers.size() < MOST_KINDS || numbers.containsKey(kind) ? kind : "", 1, Integer::sum))) {
+                            numbers.size() < MOST_KINDS || numbers.containsKey(kind) ? kind : FURTHER_KINDS,
+                            1,
+                            Integer::sum))) {
                 add(step.role());
             }
         }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.source.Caller;
 import java.io.Serializable;
@@ -17,7 +18,7 @@ import java.util.List;
  * @param application empty if the client belongs to no instance, like the instance
  */
 public record SeenCall(
-        List<String> steps,
+        List<StepName> steps,
         List<RequestSubject> subjects,
         RequestRole role,
         FaultType.Side side,

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.Cause;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
@@ -189,7 +190,7 @@ public final class QueueCheck implements MessageSources {
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,

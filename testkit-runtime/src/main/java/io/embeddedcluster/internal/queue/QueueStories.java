@@ -37,6 +37,7 @@ final class QueueStories {
                         .distinct()
                         .toList(),
                 events.get(0).queue(),
+                events.get(0).queue(),
                 events.stream().anyMatch(event -> event.kind() == Kind.SENT),
                 events.stream()
                         .limit(MessageStory.MOST_STEPS)

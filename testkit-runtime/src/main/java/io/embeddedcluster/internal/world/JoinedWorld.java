@@ -8,6 +8,7 @@ import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.InstanceProcess;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Engine;
@@ -72,7 +73,7 @@ public final class JoinedWorld implements World {
     private final long beginMicros;
     private final ToLongFunction<String> effectCounts;
 
-    private final Map<ClusterParts, Map<String, MessageCounts>> earlierMessages = new ConcurrentHashMap<>();
+    private final Map<ClusterParts, Map<Place, MessageCounts>> earlierMessages = new ConcurrentHashMap<>();
     private final List<Runnable> whenClosed = new ArrayList<>();
     private @Nullable JoinedWorld outer;
     private @Nullable ToxiproxyServer toxiproxy;
@@ -150,11 +151,11 @@ public final class JoinedWorld implements World {
     }
 
     /** {@return the counts of the topics and queues of a member, without the messages of earlier tests} */
-    public Map<String, MessageCounts> messageCounts(ClusterParts member) {
-        Map<String, MessageCounts> counts = new LinkedHashMap<>(member.data().messageCounts());
+    public Map<Place, MessageCounts> messageCounts(ClusterParts member) {
+        Map<Place, MessageCounts> counts = new LinkedHashMap<>(member.data().messageCounts());
         earlierMessages
                 .getOrDefault(member, Map.of())
-                .forEach((name, earlier) -> counts.computeIfPresent(name, (same, now) -> now.without(earlier)));
+                .forEach((place, earlier) -> counts.computeIfPresent(place, (same, now) -> now.without(earlier)));
         return counts;
     }
 

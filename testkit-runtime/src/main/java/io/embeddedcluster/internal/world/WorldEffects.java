@@ -1,10 +1,13 @@
 package io.embeddedcluster.internal.world;
 
+import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
+import io.embeddedcluster.internal.effect.EffectStory;
 import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
@@ -18,8 +21,10 @@ import io.embeddedcluster.world.EffectsCheck;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.Message;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -223,8 +228,8 @@ final class WorldEffects<T> implements Effects<T> {
                 List<ReportedEffect> converted = all.stream()
                         .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))
                         .toList();
-                return timeline.onOwnClock(
-                        owner, owner.engine().sources().orElseThrow().check(query, sources, naming, converted));
+                EffectResult result = owner.engine().sources().orElseThrow().check(query, sources, naming, converted);
+                return new EffectResult(timeline.onOwnClock(owner, result.findings()), result.harm());
             });
         }
     }
@@ -254,10 +259,20 @@ final class WorldEffects<T> implements Effects<T> {
         return owners.get(0);
     }
 
-    private CheckResult result(String causes, Function<List<ReportedEffect>, List<Finding>> check) {
+    private CheckResult result(String causes, Function<List<ReportedEffect>, EffectResult> check) {
         return members.get().get(0).active().check(() -> {
-            List<Finding> findings = log.check(name, effects -> withFaults(check.apply(effects)));
-            return FindingsResult.ofEffects(count() + " effects " + name + " for " + causes, findings);
+            AtomicReference<Optional<EffectStory>> lastHarm = new AtomicReference<>(Optional.empty());
+            List<Finding> findings = log.check(name, effects -> {
+                EffectResult result = check.apply(effects);
+                lastHarm.set(result.harm());
+                return withFaults(result.findings());
+            });
+            try {
+                return FindingsResult.ofEffects(count() + " effects " + name + " for " + causes, findings);
+            } catch (CheckFailedError failure) {
+                Objects.requireNonNull(lastHarm.get()).ifPresent(harm -> log.noteHarm(failure.result(), harm));
+                throw failure;
+            }
         });
     }
 

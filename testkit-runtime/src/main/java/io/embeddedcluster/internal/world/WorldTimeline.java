@@ -6,6 +6,7 @@ import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -170,12 +171,12 @@ public final class WorldTimeline implements Timeline, Journal {
     public Optional<Map<String, List<String>>> storedValues() {
         Map<String, List<String>> all = new TreeMap<>();
         for (ClusterParts member : members.get()) {
-            Optional<Map<String, List<String>>> places = member.data().values();
+            Optional<Map<Place, List<String>>> places = member.data().values();
             if (places.isEmpty()) {
-                return places;
+                return Optional.empty();
             }
             places.get()
-                    .forEach((name, values) -> all.computeIfAbsent(name, first -> new ArrayList<>())
+                    .forEach((place, values) -> all.computeIfAbsent(place.toString(), first -> new ArrayList<>())
                             .addAll(values));
         }
         return Optional.of(all);

@@ -25,6 +25,7 @@ class QueueStoriesTest {
                         "1",
                         List.of("a coat"),
                         "jobs",
+                        "jobs",
                         true,
                         List.of(
                                 new MessageStory.Step(MessageStory.Stage.STORED, "stored in jobs", "client shop", 1),

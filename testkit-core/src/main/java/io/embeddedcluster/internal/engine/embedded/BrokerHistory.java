@@ -6,6 +6,7 @@ import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -106,6 +107,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
         return running.brokers().isEmpty()
                 ? List.of()
                 : withOperations(
+                        List::of,
                         effects()::all,
                         (operations, shareGroups) -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
                                 .map(evidence -> DeliveryCheck.hints(evidence, journal()))
@@ -114,7 +116,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** {@return the findings without those of effects; a partition that cannot be read does not hide the other findings} */
     private List<Finding> findingsOfClients() {
-        return withOperations(effects()::all, (operations, shareGroups) -> {
+        return withOperations(List::of, effects()::all, (operations, shareGroups) -> {
             List<Finding> gaps = new ArrayList<>();
             List<Finding> findings = new ArrayList<>();
             if (!running.brokers().isEmpty()) {
@@ -130,9 +132,10 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** An effect may belong to any record, so this check needs all partitions. */
     @Override
-    public List<Finding> check(EffectQuestion question, List<ReportedEffect> effects) {
+    public EffectResult check(EffectQuestion question, List<ReportedEffect> effects) {
         List<Finding> gaps = new ArrayList<>();
         return withOperations(
+                EffectResult::unknown,
                 () -> effects,
                 (operations, shareGroups) -> evidence(operations, question.topics()::contains, gaps)
                         .filter(evidence -> gaps.isEmpty())
@@ -142,7 +145,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
                                         .withTestBegin(running.live().testBeginMicros()),
                                 journal(),
                                 recording.tick()))
-                        .orElseGet(() -> List.of(gaps.get(0))));
+                        .orElseGet(() -> EffectResult.unknown(gaps.get(0))));
     }
 
     @Override
@@ -153,7 +156,7 @@ final class BrokerHistory implements KafkaHistory, Hints {
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> topics,
             Optional<Function<Message, Optional<String>>> naming,
@@ -174,20 +177,22 @@ final class BrokerHistory implements KafkaHistory, Hints {
     }
 
     /** {@return the findings of a check, or the reason why the check cannot have all operations} */
-    private List<Finding> withOperations(
+    private <T> T withOperations(
+            Function<Finding, T> ofObstacle,
             Supplier<List<ReportedEffect>> effects,
-            BiFunction<List<KafkaOperation>, Map<String, List<SharePartitionState>>, List<Finding>> check) {
+            BiFunction<List<KafkaOperation>, Map<String, List<SharePartitionState>>, T> check) {
         requireOpen();
         try {
             List<ReportedEffect> earlier = effects.get(); // each of them follows the operations that explain it
             Map<String, List<SharePartitionState>> shareGroups = shareGroups();
             return check.apply(Effect.among(recording.operations(), earlier), shareGroups);
         } catch (IncompleteHistoryException reason) {
-            return List.of(IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), recording.tick()));
+            return ofObstacle.apply(
+                    IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), recording.tick()));
         } catch (OutOfMemoryError full) {
             // The recording only estimates the memory, and knows neither the logs nor the test's own objects. The
             // memory is free again here.
-            return List.of(IncompleteHistoryException.finding(
+            return ofObstacle.apply(IncompleteHistoryException.finding(
                     "the history and the logs do not fit into the heap" + IncompleteHistoryException.REMEDY,
                     recording.tick()));
         }

@@ -5,6 +5,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -222,7 +223,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public Map<String, MessageCounts> messageCounts() {
+    public Map<Place, MessageCounts> messageCounts() {
         return topics().metadata()
                 .map(new TopicCounts(new BrokerLogs(running), groups())::of)
                 .orElse(Map.of());
@@ -236,7 +237,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return isClosed() ? Optional.empty() : new EnsembleQuestions(running).values();
     }
 

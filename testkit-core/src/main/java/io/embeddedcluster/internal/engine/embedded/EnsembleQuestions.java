@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.judge.check.EnsembleTruth;
@@ -71,7 +72,7 @@ final class EnsembleQuestions {
     }
 
     /** {@return the values of the application's znodes; empty without a quorum leader} */
-    Optional<Map<String, List<String>>> values() {
+    Optional<Map<Place, List<String>>> values() {
         if (running.quorum().isEmpty()) {
             return Optional.of(Map.of());
         }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
@@ -52,10 +53,10 @@ record TopicCounts(BrokerLogs logs, Groups groups) {
     }
 
     /** {@return the counts of each topic; empty if the leader of a partition does not answer} */
-    Map<String, MessageCounts> of(ClusterMetadata metadata) {
+    Map<Place, MessageCounts> of(ClusterMetadata metadata) {
         List<Map<TopicPartition, LongPredicate>> progress =
                 groups.groups().stream().map(this::finishedOffsets).toList();
-        Map<String, MessageCounts> counts = new TreeMap<>();
+        Map<Place, MessageCounts> counts = new TreeMap<>();
         for (ClusterMetadata.Topic topic : metadata.topics().values()) {
             if (topic.isOfApplication()) {
                 List<Contents> partitions = topic.partitions().stream()
@@ -64,7 +65,7 @@ record TopicCounts(BrokerLogs logs, Groups groups) {
                 if (partitions.size() < topic.partitions().size()) {
                     return Map.of();
                 }
-                counts.put("topic " + topic.name(), count(topic.name(), partitions, progress));
+                counts.put(Place.topic(topic.name()), count(topic.name(), partitions, progress));
             }
         }
         return counts;

@@ -4,6 +4,7 @@ import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -108,12 +109,12 @@ public interface KafkaEngine extends Engine {
     Topics topics();
 
     /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#messageCounts}} */
-    default Map<String, MessageCounts> messageCounts() {
+    default Map<Place, MessageCounts> messageCounts() {
         return Map.of();
     }
 
     /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#values}} */
-    default Optional<Map<String, List<String>>> values() {
+    default Optional<Map<Place, List<String>>> values() {
         return Optional.of(Map.of());
     }
 

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.kafka;
 
-import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import java.util.List;
@@ -13,7 +13,6 @@ public interface KafkaHistory extends History, MessageSources {
      * Compares effects with the records of topics.
      *
      * @param effects of all lists, oldest first
-     * @return the reasons why the answer to a question is no, or unknown; the most serious first
      */
-    List<Finding> check(EffectQuestion question, List<ReportedEffect> effects);
+    EffectResult check(EffectQuestion question, List<ReportedEffect> effects);
 }

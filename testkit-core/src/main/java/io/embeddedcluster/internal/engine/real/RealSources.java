@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.ReportedEffect;
@@ -65,7 +66,7 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> names,
             Optional<Function<Message, Optional<String>>> naming,
@@ -75,20 +76,22 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
         try {
             read = readWithMarkers(names);
         } catch (EngineException reason) {
-            return List.of(IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), journal.tick()));
+            return EffectResult.unknown(
+                    IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), journal.tick()));
         }
-        List<Finding> findings = new ArrayList<>(EffectCheck.of(
+        EffectResult result = EffectCheck.of(
                 EffectQuestion.of(query, names, naming, RecordTexts.PLAIN),
                 Evidence.withoutHistory(effects, read.logs()),
                 journal.entries(),
-                journal.tick()));
+                journal.tick());
+        List<Finding> findings = new ArrayList<>(result.findings());
         if (query.guarantee() != Guarantee.IN_ORDER_PER_KEY && !read.losses().isEmpty()) {
             findings.add(IncompleteHistoryException.finding(
                     "lost records are unknown without a history, so they may lack their effects: "
                             + read.losses().get(0),
                     journal.tick()));
         }
-        return findings;
+        return new EffectResult(findings, result.harm());
     }
 
     private Logs readWithMarkers(List<String> names) {

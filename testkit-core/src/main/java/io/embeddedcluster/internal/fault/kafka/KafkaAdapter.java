@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
@@ -203,12 +204,12 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
-    public Map<String, MessageCounts> messageCounts() {
+    public Map<Place, MessageCounts> messageCounts() {
         return engine.messageCounts();
     }
 
     @Override
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return engine.values();
     }
 

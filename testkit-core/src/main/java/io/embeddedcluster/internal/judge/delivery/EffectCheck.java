@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.EffectResult;
+import io.embeddedcluster.internal.effect.EffectStory;
 import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.EqualMessages.Origin;
 import io.embeddedcluster.internal.effect.Guarantee;
@@ -83,12 +85,12 @@ public final class EffectCheck {
     }
 
     /**
-     * Returns the reasons why the answer to a question is no, or unknown; the most serious first.
+     * Answers a question.
      *
      * @param evidence has the logs of the question's topics, and no others
      * @throws NothingComparedException if no record needs an effect, or has a place in an order
      */
-    public static List<Finding> of(
+    public static EffectResult of(
             EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
         EffectCheck check = new EffectCheck(question, evidence, nowMicros);
         boolean areAllMatched = check.match();
@@ -108,7 +110,7 @@ public final class EffectCheck {
         if (findings.isEmpty() && !hasCompared) {
             throw check.nothingCompared(isOfOrder);
         }
-        return findings;
+        return new EffectResult(findings, check.findings.harm());
     }
 
     /** Such a record must have no effect. */
@@ -169,8 +171,9 @@ public final class EffectCheck {
 
     private Story aborted(Effect effect, InputRecord record) {
         Reason reason = deliveries.whyAborted(record, effect);
-        String text = had(effect) + " " + when(effect) + ", although its transaction was aborted: " + reason.text();
-        return reason.addTo(story(record, effect, effect, text))
+        EffectStory told =
+                hadAt(effect).plus(", although its transaction was aborted").because(reason.text());
+        return reason.addTo(story(record, effect, effect, told))
                 .decidedBy(evidence.abortOf(record.log(), record.offset()));
     }
 
@@ -200,9 +203,11 @@ public final class EffectCheck {
                 && recordsOf(effect.value()).stream().allMatch(record -> record.fate() == BatchFate.ABORTED)) {
             findings.broken(
                     FindingKind.ABORTED_EFFECT,
-                    () -> unmatched(
+                    () -> story(
                             effect,
-                            "its transaction was aborted: " + gone.get(0).story()));
+                            hadAt(effect)
+                                    .plus(", but its transaction was aborted")
+                                    .because(gone.get(0).story())));
         } else if (validDeleted(effect.value()).findAny().isEmpty()) {
             findings.unknown(
                     FindingKind.UNMATCHED_EFFECT,
@@ -269,7 +274,8 @@ public final class EffectCheck {
         EqualMessages<?> equal = equal(stored, Supplier::get);
         equal.shortage(same.size())
                 .ifPresent(shortage -> findings.broken(
-                        FindingKind.MISSING_EFFECT, () -> Story.of("", "", nowMicros, had(same.get(0)) + shortage)));
+                        FindingKind.MISSING_EFFECT,
+                        () -> Story.of("", nowMicros, had(same.get(0)).plus(shortage))));
         if (question.guarantee() == Guarantee.EXACTLY_ONCE && equal.isExceededBy(same.size())) {
             surplus(same, valid, gone);
         } else if (equal.isInDoubt(same.size(), question.guarantee())) {
@@ -290,7 +296,7 @@ public final class EffectCheck {
                             gone.get(0).write().partition(),
                             first.call(),
                             same.get(1).call(),
-                            repeated(same) + "the reason is unknown, because the record was deleted"));
+                            repeated(same).because("the reason is unknown, because the record was deleted")));
         } else {
             findings.broken(FindingKind.DOUBLED_EFFECT, () -> doubled(same, valid));
         }
@@ -305,16 +311,16 @@ public final class EffectCheck {
                 .findFirst()
                 .map(read -> read.with("this record is equal, but its transaction was aborted"))
                 .orElseGet(() -> deliveries.whyTwice(valid, first, second));
-        return reason.addTo(story(valid.get(0), first, second, repeated(same) + reason.text()));
+        return reason.addTo(story(valid.get(0), first, second, repeated(same).because(reason.text())));
     }
 
-    private static String repeated(List<Effect> same) {
-        if (same.get(0).isFromStore()) {
-            return had(same.get(0)) + (same.size() == 2 ? " twice: " : " " + same.size() + " times: ");
-        }
-        String times = same.size() == 2 ? " twice, " : " " + same.size() + " times, first ";
-        return had(same.get(0)) + times + Story.at(same.get(0).call()) + " and "
-                + Story.at(same.get(1).call()) + ": ";
+    private static EffectStory repeated(List<Effect> same) {
+        EffectStory often = had(same.get(0)).plus(same.size() == 2 ? " twice" : " " + same.size() + " times");
+        return same.get(0).isFromStore()
+                ? often
+                : often.plus((same.size() == 2 ? ", " : ", first ")
+                        + Story.at(same.get(0).call()) + " and "
+                        + Story.at(same.get(1).call()));
     }
 
     private void missing() {
@@ -353,7 +359,7 @@ public final class EffectCheck {
     private void missing(String name, Deleted record) {
         Produced write = record.write();
         Function<String, Story> story =
-                doubt -> Story.of(write.partition(), write.call(), write.call(), never(name) + record.story() + doubt);
+                doubt -> Story.of(write.partition(), write.call(), write.call(), never(name, record.story() + doubt));
         if (record.mayBeReplaced()) {
             findings.unknown(
                     FindingKind.UNMATCHED_EFFECT, () -> story.apply("; compaction may have replaced it earlier"));
@@ -368,7 +374,7 @@ public final class EffectCheck {
     private Story missing(String name, InputRecord record) {
         Reason reason = deliveries.whyNever(record, this::work);
         return reason.addTo(Story.of(
-                record.log().partition().toString(), "", nowMicros, never(name) + reason.text() + forwards.of(record)));
+                record.log().partition().toString(), nowMicros, never(name, reason.text() + forwards.of(record))));
     }
 
     private List<Deliveries.Work> work(PartitionId partition) {
@@ -404,7 +410,7 @@ public final class EffectCheck {
                         || evidence.isOfPresentTest(attempt.call().beginMicros()))
                 .forEach(name -> findings.broken(
                         FindingKind.MISSING_EFFECT,
-                        () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name) + loss)
+                        () -> Story.of(attempt.partition(), attempt.call(), attempt.call(), never(name, loss))
                                 .decidedBy(send.loss(attempt))));
     }
 
@@ -463,37 +469,40 @@ public final class EffectCheck {
     }
 
     private Story reordered(Done late, Done ahead) {
-        return story(
-                late.record(),
-                ahead.effect(),
-                late.effect(),
-                had(late.effect()) + " " + when(late.effect()) + ", after "
-                        + RecordText.quoted(ahead.effect().value()) + ", but its record comes first (" + late.record()
-                        + ", before offset " + ahead.record().offset() + "): "
-                        + deliveries.whyReordered(late.record(), ahead.record(), late.effect()));
+        EffectStory told = hadAt(late.effect())
+                .plus(",")
+                .after(ahead.effect().value())
+                .plus(", but its record comes first (" + late.record() + ", before offset "
+                        + ahead.record().offset() + ")")
+                .because(deliveries.whyReordered(late.record(), ahead.record(), late.effect()));
+        return story(late.record(), ahead.effect(), late.effect(), told);
     }
 
     private List<InputRecord> recordsOf(String name) {
         return records.getOrDefault(name, List.of());
     }
 
-    private static String had(Effect effect) {
-        return RecordText.quoted(effect.value()) + " was " + effect.list();
+    private static EffectStory had(Effect effect) {
+        return EffectStory.had(effect.list(), effect.value());
     }
 
-    private String never(String name) {
-        return RecordText.quoted(name) + " was never " + question.list() + ": ";
+    private static EffectStory hadAt(Effect effect) {
+        return had(effect).plus(" " + (effect.isFromStore() ? "at an unknown time" : Story.at(effect.call())));
     }
 
-    private static String when(Effect effect) {
-        return effect.isFromStore() ? "at an unknown time" : Story.at(effect.call());
+    private EffectStory never(String name, String reason) {
+        return EffectStory.never(question.list(), name).because(reason);
     }
 
     private static Story unmatched(Effect effect, String reason) {
-        return Story.of("", effect.call(), effect.call(), had(effect) + " " + when(effect) + ", but " + reason);
+        return story(effect, hadAt(effect).plus(", but " + reason));
     }
 
-    private static Story story(InputRecord record, Effect one, Effect other, String text) {
-        return Story.of(record.log().partition(), one.call(), other.call(), text);
+    private static Story story(Effect effect, EffectStory told) {
+        return Story.of("", effect.call(), effect.call(), told);
+    }
+
+    private static Story story(InputRecord record, Effect one, Effect other, EffectStory told) {
+        return Story.of(record.log().partition(), one.call(), other.call(), told);
     }
 }

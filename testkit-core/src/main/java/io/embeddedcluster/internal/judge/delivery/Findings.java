@@ -2,9 +2,11 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.EffectStory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -47,6 +49,14 @@ final class Findings {
         stories.forEach((rank, known) ->
                 known.forEach(story -> findings.add(causes.explain(rank.kind(), rank.status(), story))));
         return findings;
+    }
+
+    /** {@return the story of the first broken promise, if it is about an effect} */
+    Optional<EffectStory> harm() {
+        return stories.entrySet().stream()
+                .filter(ofKind -> ofKind.getKey().status() == Finding.Status.BROKEN)
+                .findFirst()
+                .flatMap(ofKind -> ofKind.getValue().get(0).ofEffect());
     }
 
     private record Rank(Finding.Status status, FindingKind kind) {}

@@ -158,7 +158,13 @@ public final class RecordStories {
                 .toList();
         Followed followed = new Followed(
                 write.batch().fingerprint(),
-                new MessageStory(id, contents, write.partition().topic(), isStored(write), new ArrayList<>()),
+                new MessageStory(
+                        id,
+                        contents,
+                        write.partition().topic(),
+                        write.partition().toString(),
+                        isStored(write),
+                        new ArrayList<>()),
                 new HashSet<>());
         all.add(followed);
         return followed;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import io.embeddedcluster.internal.effect.EffectStory;
 import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.judge.operation.Call;
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param subject the partition, or else the group
  * @param group the group; empty if there is none
  * @param parties the nodes and the client ids of the story's requests
+ * @param ofEffect the parts of the text, if it is about an effect
  */
 record Story(
         String text,
@@ -27,18 +29,33 @@ record Story(
         long beginMicros,
         long endMicros,
         Set<String> parties,
-        Optional<Decision> decision) {
+        Optional<Decision> decision,
+        Optional<EffectStory> ofEffect) {
 
     private static final long MICROS_PER_MILLI = 1_000;
 
     /** {@return a story about one moment} */
     static Story of(String subject, String client, long micros, String text) {
-        return new Story(text, subject, "", client, micros, micros, Set.of(), Optional.empty());
+        return new Story(text, subject, "", client, micros, micros, Set.of(), Optional.empty(), Optional.empty());
     }
 
     /** {@return a story about a partition or a group, from the first to the last of two requests} */
     static Story of(Object subject, Call one, Call other, String text) {
         return of(subject.toString(), other.client(), other.beginMicros(), text).with(List.of(one, other));
+    }
+
+    /** {@return a story about an effect, at one moment} */
+    static Story of(String subject, long micros, EffectStory told) {
+        return of(subject, "", micros, told.text()).about(told);
+    }
+
+    /** {@return a story about an effect, from the first to the last of two requests} */
+    static Story of(Object subject, Call one, Call other, EffectStory told) {
+        return of(subject, one, other, told.text()).about(told);
+    }
+
+    private Story about(EffectStory told) {
+        return new Story(text, subject, group, client, beginMicros, endMicros, parties, decision, Optional.of(told));
     }
 
     /** {@return this story with further requests} */
@@ -51,15 +68,15 @@ record Story(
             begin = Math.min(begin, call.beginMicros());
             end = Math.max(end, call.lastMicros());
         }
-        return new Story(text, subject, group, client, begin, end, all, decision);
+        return new Story(text, subject, group, client, begin, end, all, decision, ofEffect);
     }
 
     Story inGroup(String id) {
-        return new Story(text, subject, id, client, beginMicros, endMicros, parties, decision);
+        return new Story(text, subject, id, client, beginMicros, endMicros, parties, decision, ofEffect);
     }
 
     Story decidedBy(Optional<Decision> event) {
-        return new Story(text, subject, group, client, beginMicros, endMicros, parties, event);
+        return new Story(text, subject, group, client, beginMicros, endMicros, parties, event, ofEffect);
     }
 
     /** {@return the time of the answer, or else of the request, as the journal shows times} */

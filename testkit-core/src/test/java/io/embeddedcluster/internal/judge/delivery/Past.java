@@ -267,11 +267,16 @@ final class Past {
 
     List<Finding> findings(Guarantee guarantee) {
         return EffectCheck.of(
-                new EffectQuestion(
-                        "shipped", List.of(ORDERS.topic()), guarantee, Optional.empty(), FaultTimes.of(List::of)),
-                evidence(),
-                List.of(),
-                nowMicros);
+                        new EffectQuestion(
+                                "shipped",
+                                List.of(ORDERS.topic()),
+                                guarantee,
+                                Optional.empty(),
+                                FaultTimes.of(List::of)),
+                        evidence(),
+                        List.of(),
+                        nowMicros)
+                .findings();
     }
 
     /** {@return each finding as its status, its name and its story} */

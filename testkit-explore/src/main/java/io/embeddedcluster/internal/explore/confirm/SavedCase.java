@@ -1,8 +1,10 @@
 package io.embeddedcluster.internal.explore.confirm;
 
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import java.io.IOException;
@@ -40,8 +42,19 @@ record SavedCase(
         return new GsonBuilder()
                 .registerTypeAdapter(Duration.class, (JsonSerializer<Duration>)
                         (time, type, context) -> new JsonPrimitive(time.toString()))
+                .registerTypeHierarchyAdapter(
+                        Difference.class, (JsonSerializer<Difference>) (difference, type, context) -> json(difference))
+                .enableComplexMapKeySerialization()
                 .disableHtmlEscaping()
                 .create()
                 .toJson(saved);
+    }
+
+    /** The judge reads only the harm. The record has the data from which the other parts follow. */
+    private static JsonObject json(Difference difference) {
+        JsonObject json = new JsonObject();
+        json.addProperty("harm", difference.harm().name());
+        json.addProperty("words", difference.words());
+        return json;
     }
 }

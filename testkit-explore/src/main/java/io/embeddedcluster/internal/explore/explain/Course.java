@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 /**
  * All that an explanation reads of a failed run.
  *
- * @param harm the first line of the find, without its kind
  * @param differences as the user reads them
  * @param steps of all clients until the failure, oldest first
  * @param message that the harm is about
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
 record Course(
         FailedTest failed,
         FindKind kind,
-        String harm,
+        Headline harm,
         List<Difference> differences,
         List<Step> steps,
         Optional<FollowedMessage> message,
@@ -35,12 +34,11 @@ record Course(
     /**
      * Parts of sentences.
      *
-     * @param reason what a check says about its message
      * @param deaths one for each dead thread of an instance
      * @param refusal of a write after a lost answer
      * @param facts that the servers know only in this run
      */
-    record Sightings(Optional<String> reason, List<String> deaths, Optional<String> refusal, List<String> facts) {}
+    record Sightings(List<String> deaths, Optional<String> refusal, List<String> facts) {}
 
     /** {@return the first fault} */
     Hit hit() {
@@ -52,17 +50,16 @@ record Course(
     }
 
     /** {@return a value that only this run has, such as the row of a job that still waits} */
-    Optional<String> newValue() {
+    Optional<Difference> newValue() {
         return differences.stream()
                 .filter(difference -> difference.harm() == Harm.WRONG)
-                .map(Difference::words)
                 .findFirst();
     }
 
-    /** {@return the story of the first new finding of the history whose name matches a regular expression} */
-    Optional<String> finding(String names) {
+    /** {@return the story of the first new finding of the history that has one of these kinds} */
+    Optional<String> finding(String... kinds) {
         return failed.findings().entrySet().stream()
-                .filter(finding -> finding.getKey().split(" ", 2)[0].matches(names))
+                .filter(finding -> List.of(kinds).contains(finding.getKey().kind()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

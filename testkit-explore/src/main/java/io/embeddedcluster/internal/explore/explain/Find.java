@@ -1,7 +1,10 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.check.CheckFailedError;
+import io.embeddedcluster.internal.application.InstanceFailure;
+import io.embeddedcluster.internal.effect.EffectStory;
 import io.embeddedcluster.internal.engine.Causes;
+import io.embeddedcluster.internal.explore.explain.FindText.Label;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
@@ -38,33 +41,30 @@ public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warn
      */
     public AssertionError report(Result result, String when) {
         FailedTest failed = run.conclusions();
-        FindKind kind = run.report().kind();
-        Optional<ToldFailure> told = anomaly().map(ToldFailure::of);
-        List<Difference> differences = failed.withoutUnaskedWork().differences();
-        String harm = told.filter(
-                        story -> story.reason().isPresent() || differences.isEmpty() || kind == FindKind.CRASHED)
-                .filter(any -> kind != FindKind.REORDERED || failed.reordering().isEmpty())
-                .map(ToldFailure::consequence)
-                .orElseGet(() ->
-                        Headline.of(kind, differences, FailureText.words(run.exception()), failed.askedWorkLeft()));
-        Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm, told.flatMap(ToldFailure::reason)));
+
+        Headline harm = headline();
+        Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm));
+
         List<String> facts = new ArrayList<>();
-        facts.add(kind + "  " + FindText.sentence(harm) + ".");
-        facts.add("  Fault  "
-                + FindText.sentence(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then ")))
-                + ".");
-        line.ifPresent(known -> facts.add("  Line   " + known.sentence() + "."));
-        mechanism.text().ifPresent(text -> facts.add("  Then   " + text));
-        warning.ifPresent(text -> facts.add("  Log    " + text));
-        facts.add("  Test   " + place() + failureOfTest(result));
+        facts.add(FindText.head(run.report().kind(), FindText.withoutFullStop(harm.words())));
+        facts.add(Label.FAULT.before(
+                FindText.sentence(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "."));
+        line.ifPresent(known -> facts.add(Label.LINE.before(known.sentence() + ".")));
+        mechanism.text().map(Label.THEN::before).ifPresent(facts::add);
+        warning.map(Label.LOG::before).ifPresent(facts::add);
+        facts.add(Label.TEST.before(place() + failureOfTest(result)));
         mechanism
                 .cure()
-                .ifPresent(cure -> facts.add("  Cure   " + cure.text(CurePage.copyInto(ReportFolder.ofTests()))));
+                .ifPresent(cure -> facts.add(Label.CURE.before(cure.text(CurePage.copyInto(ReportFolder.ofTests())))));
+
         AssertionError report = new FindError(
                 run.log().withClientNames(facts.stream().map(Shown::line).collect(Collectors.joining("\n")))
-                        + "\n  Again  " + repetition().strip().replaceAll("\n+", "\n         ")
-                        + run.trial().page().map(page -> "\n  Page   " + page).orElse("")
-                        + "\n  Found  in " + when + ".",
+                        + "\n" + Label.AGAIN.before(repetition().strip().replaceAll("\n+", "\n"))
+                        + run.trial()
+                                .page()
+                                .map(page -> "\n" + Label.PAGE.before(page))
+                                .orElse("")
+                        + "\n" + Label.FOUND.before("in " + when + "."),
                 run.exception());
         Causes.of(report).skip(1).forEach(Find::cutBelowTest);
         report.setStackTrace(stack());
@@ -79,8 +79,7 @@ public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warn
         if (run.report().kind() == FindKind.CRASHED) {
             return "failed, because a process of the application has ended.";
         }
-        return ToldFailure.withoutReason(FailureText.consequence(run.exception()))
-                        .consequence() + "."
+        return FindText.withoutFullStop(FailureText.consequence(run.exception())) + "."
                 + (result == Judgment.DEADLINE
                         ? " The fault had ended "
                                 + run.conclusions().times().sinceRecovery().toSeconds() + " s earlier."
@@ -131,25 +130,42 @@ public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warn
                 .orElse("");
     }
 
-    /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */
-    private Optional<String> anomaly() {
-        if (run.exception() instanceof CheckFailedError check) {
-            return story(check);
+    /** A check that knows a reason, or a crash, says more than a difference of the data. */
+    private Headline headline() {
+        FailedTest failed = run.conclusions();
+        FindKind kind = run.report().kind();
+        List<Difference> differences = failed.withoutUnaskedWork().differences();
+        Headline ofData = Headline.of(kind, differences, FailureText.words(run.exception()), failed.askedWorkLeft());
+        if (run.exception() instanceof InstanceFailure crash && kind == FindKind.CRASHED) {
+            return ofData.toldAs(crash.consequence(), crash.reason());
         }
-        if (run.conclusions().ending() == Evidence.Ending.CRASHED) {
-            return String.valueOf(run.exception().getMessage()).lines().findFirst();
+        if (kind == FindKind.REORDERED && failed.reordering().isPresent()) {
+            return ofData;
+        }
+        return failedCheck()
+                .flatMap(check -> harmOf(check)
+                        .map(story -> story.reason().isEmpty() && !differences.isEmpty() ? ofData : Headline.of(story))
+                        .or(() -> firstStory(check).map(story -> ofData.toldAs(story, ""))))
+                .orElse(ofData);
+    }
+
+    /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */
+    private Optional<CheckFailedError> failedCheck() {
+        if (run.exception() instanceof CheckFailedError check) {
+            return Optional.of(check);
         }
         return run.baselines().first().sources().entrySet().stream()
                 .filter(any -> run.conclusions().hasWaited())
-                .flatMap(
-                        source -> Coverage.of(run.trial().world(), source.getKey(), source.getValue())
-                                .failure()
-                                .flatMap(Find::story)
-                                .stream())
+                .flatMap(source ->
+                        Coverage.of(run.trial().world(), source.getKey(), source.getValue()).failure().stream())
                 .findFirst();
     }
 
-    private static Optional<String> story(CheckFailedError check) {
+    private Optional<EffectStory> harmOf(CheckFailedError check) {
+        return run.trial().world().members().get(0).engine().effects().harmOf(check.result());
+    }
+
+    private static Optional<String> firstStory(CheckFailedError check) {
         return check.result().anomalies().stream()
                 .findFirst()
                 .flatMap(anomaly -> anomaly.story().lines().findFirst());

@@ -2,15 +2,58 @@ package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the text of a {@link Find}. The files for tools keep this text, so it can come from an earlier release. */
+/**
+ * The layout of the report of a {@link Find}: the kind and the harm in the first line, and one labelled line for each further fact. The field {@code failure}
+ * of the files for tools has this layout, so it belongs to their format. This class reads only the layout, and never the words of a line.
+ */
 public final class FindText {
 
-    private static final String TEST = "  Test   ";
-    private static final String PAGE = "  Page   ";
+    /** The beginnings of the further lines. */
+    public enum Label {
+        FAULT("Fault"),
+        LINE("Line"),
+        THEN("Then"),
+        LOG("Log"),
+        TEST("Test"),
+        CURE("Cure"),
+        AGAIN("Again"),
+        PAGE("Page"),
+        FOUND("Found"),
+        NOTE("Note");
+
+        private static final int WIDTH = 9;
+
+        private final String word;
+
+        Label(String word) {
+            this.word = word;
+        }
+
+        /** {@return a text behind this label, with its further lines indented} */
+        public String before(String text) {
+            return beginning() + text.replace("\n", "\n" + " ".repeat(WIDTH));
+        }
+
+        private String beginning() {
+            return "  " + word + " ".repeat(WIDTH - 2 - word.length());
+        }
+
+        @Override
+        public String toString() {
+            return word;
+        }
+    }
+
+    /** One labelled line. */
+    public record Fact(Label label, String text) {}
+
+    private static final Set<Label> OF_CAUSE = Set.of(Label.FAULT, Label.LINE, Label.THEN, Label.LOG, Label.CURE);
+    private static final String AFTER_KIND = "  ";
 
     /** The words with which the sentences of the testkit begin. Each other word can be the name of a queue or of a client. */
     private static final Pattern FIRST_WORD =
@@ -19,22 +62,34 @@ public final class FindText {
 
     private FindText() {}
 
+    /** {@return the first line of a report} */
+    static String head(FindKind kind, String harm) {
+        return kind + AFTER_KIND + sentence(harm) + ".";
+    }
+
+    /** {@return the lines of a whole or a brief report that explain the find} */
+    public static Stream<Fact> cause(String report) {
+        return facts(report).filter(fact -> OF_CAUSE.contains(fact.label()));
+    }
+
     /** {@return whether a text is the whole report of a find} */
     public static boolean isWhole(String text) {
-        return text.contains("\n  Fault  ") && text.contains("\n" + TEST);
+        return labelled(text, Label.FAULT).findAny().isPresent()
+                && labelled(text, Label.TEST).findAny().isPresent();
     }
 
     /** {@return one line with the harm and the failure of a report, and then the lines with which the pages explain it} */
     public static String brief(String report) {
         return Stream.concat(
                         Stream.of(firstLine(report)),
-                        report.lines().filter(each -> each.matches(" {2}(Fault|Line|Then|Log|Cure) .*")))
+                        cause(report).map(fact -> fact.label().before(fact.text())))
                 .collect(Collectors.joining("\n"));
     }
 
     /** {@return the harm and the failure of a whole or a brief report, in one line} */
     public static String firstLine(String report) {
-        return Stream.concat(report.lines().limit(1), labelled(report, TEST)).collect(Collectors.joining(" | "));
+        return Stream.concat(report.lines().limit(1), labelled(report, Label.TEST))
+                .collect(Collectors.joining(" | "));
     }
 
     /** {@return the first line without the failure of the test} */
@@ -45,7 +100,7 @@ public final class FindText {
     /** {@return the harm and the page of a whole report, in one line} */
     public static String listed(String report) {
         return harm(report) + " The whole find stands above"
-                + labelled(report, PAGE)
+                + labelled(report, Label.PAGE)
                         .map(page -> ", and in " + page)
                         .findFirst()
                         .orElse(".");
@@ -54,7 +109,7 @@ public final class FindText {
     /** {@return the kind of a whole or a brief report; empty if an early release has written it} */
     public static Optional<FindKind> kindOf(String report) {
         return Stream.of(FindKind.values())
-                .filter(kind -> report.startsWith(kind + "  "))
+                .filter(kind -> report.startsWith(kind + AFTER_KIND))
                 .findFirst();
     }
 
@@ -65,7 +120,20 @@ public final class FindText {
                 : words;
     }
 
-    private static Stream<String> labelled(String report, String label) {
-        return report.lines().filter(each -> each.startsWith(label)).map(each -> each.substring(label.length()));
+    /** {@return a text without the full stop at its end} */
+    static String withoutFullStop(String text) {
+        return text.replaceFirst("\\.$", "");
+    }
+
+    private static Stream<String> labelled(String report, Label label) {
+        return facts(report).filter(fact -> fact.label() == label).map(Fact::text);
+    }
+
+    private static Stream<Fact> facts(String report) {
+        return report.lines()
+                .flatMap(line -> Stream.of(Label.values())
+                        .filter(label -> line.startsWith(label.beginning()))
+                        .map(label ->
+                                new Fact(label, line.substring(label.beginning().length()))));
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.explain;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.effect.MessageStory.Stage;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
@@ -13,20 +14,18 @@ import java.util.Optional;
 /**
  * The message that the harm of a find is about, in the topic or queue from which the application takes it.
  *
- * @param source as in {@code topic orders}
  * @param usual the same message without faults, or else another message of the same source
  * @param faultMicros the time of the first fault
  */
-record FollowedMessage(String source, MessageTrail trail, MessageTrail usual, long faultMicros) {
+record FollowedMessage(Place source, MessageTrail trail, MessageTrail usual, long faultMicros) {
 
     /**
      * Returns the message that a harm names. If it names none, the first message whose way fits the harm stands in.
      *
-     * @param quotedValues of the harm
+     * @param values of the harm
      * @param lacksWork whether the harm is undone work
      */
-    static Optional<FollowedMessage> of(
-            FailedTest failed, List<MessageTrail> usual, String quotedValues, boolean lacksWork) {
+    static Optional<FollowedMessage> of(FailedTest failed, List<MessageTrail> usual, String values, boolean lacksWork) {
         List<FollowedMessage> all = failed.traces().trails().stream()
                 .flatMap(trail -> usual.stream()
                         .filter(other -> other.place().equals(trail.place())
@@ -40,11 +39,10 @@ record FollowedMessage(String source, MessageTrail trail, MessageTrail usual, lo
                         .stream())
                 .toList();
         Optional<FollowedMessage> named = all.stream()
-                .filter(message ->
-                        !Words.common(message.trail.value(), quotedValues).isEmpty())
-                .filter(message -> !message.onlyResemblesOneOf(usual, quotedValues))
-                .min(Comparator.comparingLong(message -> -message.likeness(quotedValues, all)))
-                .filter(best -> best.likeness(quotedValues, all) > 0);
+                .filter(message -> !Words.common(message.trail.value(), values).isEmpty())
+                .filter(message -> !message.onlyResemblesOneOf(usual, values))
+                .min(Comparator.comparingLong(message -> -message.likeness(values, all)))
+                .filter(best -> best.likeness(values, all) > 0);
         return named.or(() -> all.stream()
                 .filter(message -> lacksWork
                         ? message.isOpen() || (message.isDropped() && message.hasChangedItsWay())
@@ -52,9 +50,9 @@ record FollowedMessage(String source, MessageTrail trail, MessageTrail usual, lo
                 .findFirst());
     }
 
-    private static String source(FailedTest failed, MessageTrail trail) {
-        return (failed.run().state().places().containsKey("topic " + trail.place()) ? "topic " : "queue ")
-                + trail.place();
+    private static Place source(FailedTest failed, MessageTrail trail) {
+        Place topic = Place.topic(trail.place());
+        return failed.run().state().places().containsKey(topic) ? topic : Place.queue(trail.place());
     }
 
     /** The harm can be about a message that this run has never sent. Its source then has only other messages, which share some words with it. */

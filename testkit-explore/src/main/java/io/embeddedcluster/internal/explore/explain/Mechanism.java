@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.explain;
 
+import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,7 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
 
     /** {@return the way of the message, if it is known, and then some sentences} A check knows this way best. */
     static Mechanism afterWay(Course course, String... sentences) {
-        Optional<String> way =
-                course.sightings().reason().or(() -> course.message().map(FollowedMessage::story));
+        Optional<String> way = course.harm().reason().or(() -> course.message().map(FollowedMessage::story));
         return new Mechanism(Stream.concat(way.stream(), Stream.of(sentences)).toList(), Optional.empty());
     }
 
@@ -69,7 +69,11 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
     private static Mechanism unknown(Course course) {
         Optional<String> fact = Stream.of(
                         course.sightings().deaths(),
-                        course.newValue().filter(words -> !words.equals(course.harm())).stream()
+                        course
+                                .newValue()
+                                .filter(value -> !course.harm().difference().equals(Optional.of(value)))
+                                .map(Difference::words)
+                                .stream()
                                 .toList(),
                         course.sightings().facts(),
                         course.failed().findings().values())

@@ -17,11 +17,7 @@ import java.util.stream.Stream;
 /** Reads the {@link Course} of a failed run. The world of the run must still be open. */
 record OpenWorld(FailedRun run) {
 
-    /**
-     * @param harm the first line of the find
-     * @param reason what a check says about its message
-     */
-    Course course(String harm, Optional<String> reason) {
+    Course course(Headline harm) {
         FailedTest failed = run.conclusions();
         FindKind kind = run.report().kind();
         List<Step> steps = Step.inOrder(
@@ -36,12 +32,8 @@ record OpenWorld(FailedRun run) {
                 failed.withoutUnaskedWork().differences(),
                 steps,
                 FollowedMessage.of(
-                        failed,
-                        run.baselines().second().traces().trails(),
-                        Headline.quotedValues(harm),
-                        kind.lacksWork()),
+                        failed, run.baselines().second().traces().trails(), harm.shownValues(), kind.lacksWork()),
                 new Course.Sightings(
-                        reason,
                         run.deaths().stream().map(OpenWorld::firstSentence).toList(),
                         firstRefusal(),
                         Stream.concat(silentStart().stream(), newFacts()).toList()));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.explain;
 
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.explore.record.Step;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ final class Overtaking {
      * @param kind of the request, commit or effect
      * @param instance that has sent it; empty if its client belongs to no instance
      */
-    static Optional<String> story(List<Step> after, String kind, String instance) {
+    static Optional<String> story(List<Step> after, StepName kind, String instance) {
         List<Step> earlier = after.stream()
                 .takeWhile(step -> !step.kind().equals(kind) || !step.instance().equals(instance))
                 .toList();

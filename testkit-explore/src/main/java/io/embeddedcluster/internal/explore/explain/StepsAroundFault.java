@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.explore.record.Step;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,7 +81,7 @@ record StepsAroundFault(String actor, List<Step> before, List<Step> after) {
      *
      * @param isRefused tests whether a kind of write has had an empty answer or an error after the fault, and never without faults
      */
-    Optional<String> markBeforeWork(Predicate<String> isRefused) {
+    Optional<String> markBeforeWork(Predicate<StepName> isRefused) {
         return reversed(before).stream()
                 .filter(step -> step.isWrite() && isRefused.test(step.kind()))
                 .findFirst()
@@ -90,7 +91,7 @@ record StepsAroundFault(String actor, List<Step> before, List<Step> after) {
 
     /** {@return the first step of each of the first kinds, and the first confirmation in any case} */
     private static List<Step> nearest(List<Step> steps) {
-        Map<String, Step> byKind = new LinkedHashMap<>();
+        Map<StepName, Step> byKind = new LinkedHashMap<>();
         for (Step step : steps) {
             if (byKind.size() < MOST_KINDS) {
                 byKind.putIfAbsent(step.kind(), step);

@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.effect.MessageStory.Stage;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.record.StepLog;
@@ -55,12 +57,13 @@ record UndoneWork(Course course) {
     }
 
     private Optional<Mechanism> serverHasLostWrite() {
-        return course.finding("lost-(write|message)")
+        return course.finding("lost-write", "lost-message")
                 .map(story -> Mechanism.told(story).curedBy(Cure.AWAIT_REPLICAS, hasServers()));
     }
 
     private Optional<Mechanism> serverHasGivenUp() {
-        return course.finding("evicted-key|unroutable-message|aborted-read|skipped-(records|messages)")
+        return course.finding(
+                        "evicted-key", "unroutable-message", "aborted-read", "skipped-records", "skipped-messages")
                 .map(Mechanism::told);
     }
 
@@ -130,13 +133,13 @@ record UndoneWork(Course course) {
         return Objects.requireNonNull(course.failed().run().failure()).steps().kinds().stream()
                 .anyMatch(kind -> kind.form() == StepLog.Form.EMPTY_ANSWER
                         && kind.role() == RequestRole.RECEIVES
-                        && kind.moment().endsWith(" " + message.trail().place())
+                        && kind.moment().reaches(message.source())
                         && kind.cameAfter(halfwayNanos));
     }
 
     /** A row that only this run has can be work that waits for a relay. Then the mark has done its job. */
     private Optional<Mechanism> markHasStoppedRepeat() {
-        Predicate<String> isRefused = write -> course.failed().times().hasNewRefusal(write, course.hit());
+        Predicate<StepName> isRefused = write -> course.failed().times().hasNewRefusal(write, course.hit());
         StepsAroundFault around = course.aroundFault();
         return around.markBeforeWork(isRefused.and(this::isLock))
                 .map(lock -> Mechanism.afterWay(course, lock)
@@ -147,11 +150,15 @@ record UndoneWork(Course course) {
     }
 
     /** Unlike a mark, a lock has a second write that releases it. This write is missing too. */
-    private boolean isLock(String write) {
-        String subject = write.substring(write.indexOf(' ') + 1);
+    private boolean isLock(StepName write) {
+        return write.subject() != null
+                && missingSteps().anyMatch(step -> !step.equals(write) && step.hasSubjectOf(write));
+    }
+
+    private Stream<StepName> missingSteps() {
         return course.failed().askedWorkLeft().stream()
-                .anyMatch(work -> !work.equals(write)
-                        && work.substring(work.indexOf(' ') + 1).equals(subject));
+                .filter(StepName.class::isInstance)
+                .map(StepName.class::cast);
     }
 
     /** A killed application cannot react to its failed call. */
@@ -168,8 +175,8 @@ record UndoneWork(Course course) {
                         || (isGone && hit.failsCall() && course.newValue().isEmpty()))
                 .findFirst()
                 .map(hit -> {
-                    String call = hit.call().steps().get(0);
-                    String story = course.finding("rolled-back-commit|abandoned-write")
+                    StepName call = hit.call().steps().get(0);
+                    String story = course.finding("rolled-back-commit", "abandoned-write")
                             .orElse(
                                     isMissing(hit)
                                             ? "no repeat made up for the failed " + call
@@ -183,14 +190,13 @@ record UndoneWork(Course course) {
 
     /** Sends come in batches, so only the messages of their topic or queue show that a send is missing. */
     private boolean isMissing(Hit hit) {
-        String call = hit.call().steps().get(0);
-        boolean lacksMessages =
-                course.failed().askedWorkLeft().stream().anyMatch(work -> work.matches("(topic|queue) .*"));
+        StepName call = hit.call().steps().get(0);
+        boolean lacksMessages = course.failed().askedWorkLeft().stream().anyMatch(work -> work instanceof Place);
         return hit.precedesWrite()
                 && !hit.isOnlyOvertaken()
                 && (hit.call().role() == RequestRole.SENDS
                         ? lacksMessages
-                        : course.failed().askedWorkLeft().stream().anyMatch(work -> work.contains(call)));
+                        : missingSteps().anyMatch(step -> step.isOrCommits(call)));
     }
 
     private Optional<Mechanism> confirmationHasComeFirst() {

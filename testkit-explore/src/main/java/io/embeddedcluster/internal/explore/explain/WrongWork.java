@@ -2,9 +2,11 @@ package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.LongFaults;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Reordering;
+import io.embeddedcluster.internal.explore.record.FindingName;
 import io.embeddedcluster.internal.explore.record.Step;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.moment.ContextDeployments;
@@ -21,7 +23,7 @@ record WrongWork(Course course) {
     /** A second delivery explains a doubled value, even if an old instance has written it. */
     Optional<Mechanism> mechanism() {
         return Mechanism.first(List.of(
-                () -> course.finding("aborted-read|scattered-key").map(Mechanism::told),
+                () -> course.finding("aborted-read", FindingName.SCATTERED_KEY).map(Mechanism::told),
                 this::replicasHaveShared,
                 this::reordering,
                 this::sendBeforeCommit,
@@ -50,7 +52,8 @@ record WrongWork(Course course) {
                     case SEND ->
                         Mechanism.told(pair.source() + " stored " + pair.quotedEarlier() + " only after "
                                         + pair.quotedLater())
-                                .curedBy(pair.source().startsWith("list ") ? Cure.KEEP_ORDER : Cure.SEND_IN_ORDER);
+                                .curedBy(
+                                        pair.source().kind() == Place.Kind.LIST ? Cure.KEEP_ORDER : Cure.SEND_IN_ORDER);
                     case DELIVERY ->
                         Mechanism.told(pair.source() + " delivered " + pair.quotedEarlier()
                                         + " for the last time after " + pair.quotedLater())
@@ -74,7 +77,7 @@ record WrongWork(Course course) {
         boolean hasKeptMessage = hit.failsCall()
                 && hit.precedesWrite()
                 && !course.kind().lacksWork()
-                && course.harm().matches("(topic|queue) .*");
+                && course.harm().place().filter(Place::isTopicOrQueue).isPresent();
         Optional<String> consequence = hit.isOnlyOvertaken()
                 ? Overtaking.story(
                         course.stepsAfter(hit),
@@ -93,7 +96,8 @@ record WrongWork(Course course) {
                 .filter(kind -> course.usualCount(kind) > 0 && kind.role() == RequestRole.WRITES)
                 .findFirst()
                 .map(course::howOften);
-        Optional<String> ofHistory = course.finding("repeated-delivery|redelivered-.*")
+        Optional<String> ofHistory = course.finding(
+                        FindingName.REPEATED_DELIVERY, "redelivered-message", "redelivered-records")
                 .filter(any -> course.message().isEmpty());
         boolean hasComeAgain = ofHistory.isPresent()
                 || course.message()
@@ -117,7 +121,7 @@ record WrongWork(Course course) {
                         .flatMap(hit -> overtakenWrite(hit).stream())
                         .findFirst())
                 .map(story -> Mechanism.told(story).curedBy(Cure.FENCE))
-                .or(() -> course.finding(StepLog.STALE_WRITE).map(Mechanism::told));
+                .or(() -> course.finding(FindingName.STALE_WRITE).map(Mechanism::told));
     }
 
     /** {@return that another instance or thread has written while a fault held a write} */
@@ -158,7 +162,7 @@ record WrongWork(Course course) {
         Hit hit = course.hit();
         Optional<StepLog.Kind> ofCall = course.surplusWrites()
                 .filter(kind -> hit.call().steps().contains(kind.name())
-                        || hit.call().steps().get(0).contains(kind.name()))
+                        || hit.call().steps().get(0).isOrCommits(kind.name()))
                 .findFirst();
         boolean isUnknown = course.failed().times().mayHaveRepeatedWrite();
         if (course.differences().isEmpty() && course.sightings().refusal().isPresent()) {
@@ -182,7 +186,8 @@ record WrongWork(Course course) {
     /** The repeat of a lost write is harmless. So only a further write to the place of the harm explains a doubled value. */
     private Mechanism furtherWrites() {
         Optional<StepLog.Kind> ofHarm = course.surplusWrites()
-                .filter(kind -> course.harm().contains(kind.moment().replaceFirst(".* ", " ") + " "))
+                .filter(kind ->
+                        course.harm().place().filter(kind.moment()::reaches).isPresent())
                 .findFirst();
         Stream<StepLog.Kind> told =
                 ofHarm.map(Stream::of).orElseGet(() -> course.surplusWrites().limit(2));

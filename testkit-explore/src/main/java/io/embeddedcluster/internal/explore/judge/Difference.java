@@ -1,17 +1,24 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.Place;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.history.RecordText;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/**
- * How one place differs from the runs without faults.
- *
- * @param words a part of a sentence, as in {@code table shipments has "coat" twice, and once without faults}
- */
-public record Difference(Harm harm, String words) implements Serializable {
+/** How a run differs from the runs without faults. Rules and cures read the parts of a difference. Its {@link #words} are only for readers. */
+public sealed interface Difference extends Serializable
+        permits Difference.Count,
+                Difference.Copies,
+                Difference.OtherValue,
+                Difference.Waiting,
+                Difference.Decisive,
+                Reordering {
 
     /** The kinds of differences. */
-    public enum Harm {
+    enum Harm {
         /** The data has one part of the work of a failed call, and lacks another part. */
         HALF_DONE,
         /** A topic or queue has got messages, and gets no message without faults. */
@@ -25,13 +32,159 @@ public record Difference(Harm harm, String words) implements Serializable {
         STUCK
     }
 
+    /** {@return the kind of this difference} */
+    Harm harm();
+
+    /** {@return the place that differs; empty if the difference is not about one place} */
+    Optional<Place> site();
+
+    /** {@return the values that the difference is about} */
+    default List<String> values() {
+        return List.of();
+    }
+
+    /** {@return a part of a sentence, as in {@code table shipments has "coat" twice, and once without faults}} */
+    String words();
+
+    /** {@return the words, and the harm in brackets} */
+    default String note() {
+        return words() + " (" + harm().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
+    }
+
     /** {@return a number of times in words} */
-    public static String times(long count) {
+    static String times(long count) {
         return count == 0 ? "never" : count == 1 ? "once" : count == 2 ? "twice" : count + " times";
     }
 
-    @Override
-    public String toString() {
-        return words + " (" + harm.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
+    private static String number(long count, Place place) {
+        return count + (place.hasMessages() ? " message" : " value") + (count == 1 ? "" : "s");
+    }
+
+    /** A place has another number of values. The values themselves are not known, or differ in each run. */
+    record Count(Harm harm, Place place, long count, long usualCount) implements Difference {
+        @Override
+        public Optional<Place> site() {
+            return Optional.of(place);
+        }
+
+        @Override
+        public String words() {
+            return place + " has " + number(count, place) + ", and " + usualCount + " without faults";
+        }
+    }
+
+    /** A place has one value more often or less often. */
+    record Copies(Place place, String value, long count, long usualCount) implements Difference {
+        @Override
+        public Harm harm() {
+            return usualCount == 0 ? Harm.WRONG : count > usualCount ? Harm.DOUBLED : Harm.LOST;
+        }
+
+        @Override
+        public Optional<Place> site() {
+            return Optional.of(place);
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(value);
+        }
+
+        @Override
+        public String words() {
+            return count == 0
+                    ? place + " lacks " + RecordText.quoted(value)
+                    : place + " has " + RecordText.quoted(value) + " " + times(count) + ", and " + times(usualCount)
+                            + " without faults";
+        }
+    }
+
+    /** A place has an unusual value instead of a usual value. */
+    record OtherValue(Place place, String value, String usualValue) implements Difference {
+        @Override
+        public Harm harm() {
+            return Harm.WRONG;
+        }
+
+        @Override
+        public Optional<Place> site() {
+            return Optional.of(place);
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(value, usualValue);
+        }
+
+        @Override
+        public String words() {
+            return place + " has " + RecordText.quoted(value) + ", and " + RecordText.quoted(usualValue)
+                    + " without faults";
+        }
+    }
+
+    /** A topic or queue has messages that no consumer has confirmed. */
+    record Waiting(Place place, long count) implements Difference {
+        @Override
+        public Harm harm() {
+            return Harm.STUCK;
+        }
+
+        @Override
+        public Optional<Place> site() {
+            return Optional.of(place);
+        }
+
+        @Override
+        public String words() {
+            return place + " has " + number(count, place) + " that no consumer has confirmed";
+        }
+    }
+
+    /** A difference beside which the other differences say nothing, because the fault or the failed call explains them. */
+    sealed interface Decisive extends Difference permits Stop, HalfOfCall {
+        /** {@return a text that is equal for two differences that show one bug} */
+        String signature();
+
+        @Override
+        default Optional<Place> site() {
+            return Optional.empty();
+        }
+    }
+
+    /** The application has stopped for good, after a server has lost its data. */
+    record Stop(Sign sign, StepName step) implements Decisive {
+
+        /** What shows the stop. */
+        public enum Sign {
+            /** The server refuses the step. */
+            REFUSAL,
+            /** No client receives the messages that the step sends. */
+            UNREAD_MESSAGES,
+            /** The application does nothing but repeat the step, which has an empty answer. */
+            ENDLESS_READ
+        }
+
+        @Override
+        public Harm harm() {
+            return Harm.STUCK;
+        }
+
+        @Override
+        public String words() {
+            return "since the server lost its data, "
+                    + switch (sign) {
+                        case REFUSAL ->
+                            "it refuses " + step
+                                    + ", because the application still relies on a group, a script or an offset that is gone";
+                        case UNREAD_MESSAGES -> "no client has received the messages of " + step;
+                        case ENDLESS_READ -> "the application repeats " + step + " in vain, and does no other work";
+                    };
+        }
+
+        @Override
+        public String signature() {
+            return sign + "|" + step;
+        }
     }
 }

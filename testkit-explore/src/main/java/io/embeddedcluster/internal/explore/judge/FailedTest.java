@@ -1,11 +1,15 @@
 package io.embeddedcluster.internal.explore.judge;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.Place;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Failure;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
+import io.embeddedcluster.internal.explore.record.FindingName;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Waits;
@@ -28,13 +32,12 @@ public final class FailedTest {
     private final FailureTimes times;
     private final TestInput input;
     private final Waits.End lastWait;
-    private final List<String> missingWork;
+    private final List<WorkKind> missingWork;
     private final List<Difference> differences;
 
-    /** A difference beside which the other differences say nothing, because the fault or the failed call explains them. */
-    private final Optional<Difference> decisive;
+    private final Optional<Difference.Decisive> decisive;
 
-    private final Optional<String> detour;
+    private final Optional<Place> detour;
 
     private FailedTest(RunRecord run, FailureRecord record) {
         this.run = run;
@@ -63,7 +66,7 @@ public final class FailedTest {
                 .reduce((earlier, later) -> later);
     }
 
-    private Optional<Difference> halfDone() {
+    private Optional<Difference.Decisive> halfDone() {
         return ending() == Ending.GOT_ERROR || ending() == Ending.FAILED
                 ? HalfDone.of(run.usual(), run.state(), record.test().keepsApplication())
                 : Optional.empty();
@@ -100,8 +103,8 @@ public final class FailedTest {
                 hasHitInput || (thrown.isFromOwnCall() && ending() != Ending.CRASHED) || isOnlyRedeliveredToTest(),
                 hasWorkedOn() || isCutOff(),
                 !missingWork.isEmpty(),
-                List.copyOf(findings().keySet()),
-                decisive.map(List::of).orElseGet(this::withoutDetour));
+                findings().keySet().stream().map(FindingName::toString).toList(),
+                decisive.<List<Difference>>map(List::of).orElseGet(this::withoutDetour));
     }
 
     /** A moved message does not excuse a failure if it has come back and has done harm. */
@@ -114,12 +117,12 @@ public final class FailedTest {
     }
 
     /** {@return a place, such as a retry topic, in which the earlier message of the {@link #reordering} has waited before it overwrote the later message} */
-    public Optional<String> detour() {
+    public Optional<Place> detour() {
         return detour;
     }
 
     /** If the later message lies aside too, the older value shows only that its work is not done. */
-    private Optional<String> detourBeside(UsualState usual) {
+    private Optional<Place> detourBeside(UsualState usual) {
         if (!missingWork.isEmpty() || differences.stream().noneMatch(each -> each.harm() == Difference.Harm.MOVED)) {
             return Optional.empty();
         }
@@ -140,8 +143,7 @@ public final class FailedTest {
         return FindKind.of(asked) == FindKind.WRONG
                 ? asked.with(
                         false,
-                        Stream.concat(reordering().map(Reordering::difference).stream(), ofData.stream())
-                                .toList())
+                        Stream.concat(reordering().stream(), ofData.stream()).toList())
                 : asked;
     }
 
@@ -150,7 +152,7 @@ public final class FailedTest {
     }
 
     /** {@return the kinds of work that the test has asked for, and that the run lacks} */
-    public List<String> askedWorkLeft() {
+    public List<WorkKind> askedWorkLeft() {
         return MissingWork.of(run.usual(), run.counts(), askedShare());
     }
 
@@ -162,7 +164,7 @@ public final class FailedTest {
     }
 
     /** {@return a request that a server has refused since the first fault, because it lacks a group, a script or an offset} */
-    public Optional<String> lastingRefusal() {
+    public Optional<StepName> lastingRefusal() {
         return times.hits()
                 .findFirst()
                 .flatMap(hit -> new EmptyServer(record.steps(), hit.call(), hit.nanos(), thrown.nanos())
@@ -197,18 +199,20 @@ public final class FailedTest {
     }
 
     /** {@return the stories of the findings that only this run has, by their names} */
-    public Map<String, String> findings() {
-        Map<String, String> findings = new LinkedHashMap<>(traces().findings());
+    public Map<FindingName, String> findings() {
+        Map<FindingName, String> findings = new LinkedHashMap<>(traces().findings());
         findings.keySet().removeAll(run.usual().findings());
         if (missingWork.isEmpty()) {
-            times.zombieEffect().ifPresent(story -> findings.put("zombie", story));
+            times.zombieEffect().ifPresent(story -> findings.put(FindingName.of(FindingName.ZOMBIE), story));
             times.repeatedDelivery()
-                    .ifPresent(delivery -> findings.put("repeated-delivery", "a " + delivery + " has come again"));
+                    .ifPresent(delivery -> findings.put(
+                            FindingName.of(FindingName.REPEATED_DELIVERY), "a " + delivery + " has come again"));
             // A doubled increment leaves a wrong number, and no doubled value.
             times.repeatedWrite()
                     .filter(any -> differences.stream().anyMatch(each -> each.harm() == Difference.Harm.WRONG))
-                    .ifPresent(
-                            write -> findings.put("repeated-write", "a server has executed " + write + " more often"));
+                    .ifPresent(write -> findings.put(
+                            FindingName.of(FindingName.REPEATED_WRITE),
+                            "a server has executed " + write + " more often"));
         }
         return findings;
     }
@@ -286,15 +290,19 @@ public final class FailedTest {
      */
     public String signature() {
         if (decisive.isPresent()) {
-            // Each fault gives the call another error, and each call has other values.
-            return decisive.get().words().replaceAll("(?s)\".*?\"(?=, but |$)", "");
+            return decisive.get().signature();
         }
         boolean isStall = hasWaited();
         return String.join(
                 "|",
                 thrown.symptom(),
                 times.hits().map(Hit::part).distinct().collect(Collectors.joining()),
-                isStall ? missingWork.stream().findFirst().orElse("") : "",
+                isStall
+                        ? missingWork.stream()
+                                .findFirst()
+                                .map(WorkKind::toString)
+                                .orElse("")
+                        : "",
                 Boolean.toString(
                         isStall && differences.stream().anyMatch(each -> each.harm() == Difference.Harm.STUCK)),
                 Boolean.toString(isStall && traces().hasLoss()));

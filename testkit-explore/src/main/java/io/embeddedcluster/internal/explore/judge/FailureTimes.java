@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.judge;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
 import io.embeddedcluster.internal.explore.record.RunRecord;
@@ -130,19 +131,19 @@ public final class FailureTimes {
     }
 
     /** {@return a write whose answer a fault has withheld, and that has come more often than without faults} */
-    Optional<String> repeatedWrite() {
-        List<String> withheld = hits().filter(Hit::withholdsAnswerToWrite)
+    Optional<StepName> repeatedWrite() {
+        List<StepName> withheld = hits().filter(Hit::withholdsAnswerToWrite)
                 .flatMap(hit -> hit.call().steps().stream())
                 .toList();
         return repeated(kind -> withheld.contains(kind.name()) && !kind.awaitsCommit());
     }
 
     /** {@return a kind of delivery that has come more often than without faults} */
-    Optional<String> repeatedDelivery() {
+    Optional<StepName> repeatedDelivery() {
         return repeated(kind -> kind.role() == RequestRole.DELIVERS);
     }
 
-    private Optional<String> repeated(Predicate<StepLog.Kind> isWanted) {
+    private Optional<StepName> repeated(Predicate<StepLog.Kind> isWanted) {
         return steps.kinds().stream()
                 .filter(isWanted)
                 .filter(kind -> usual.countsOf(kind.name()).getMin() > 0
@@ -153,9 +154,9 @@ public final class FailureTimes {
     }
 
     /** {@return whether a kind of write has had an empty answer or an error after a fault, and never without faults} */
-    public boolean hasNewRefusal(String write, Hit hit) {
+    public boolean hasNewRefusal(StepName write, Hit hit) {
         return steps.kinds().stream()
-                .anyMatch(kind -> kind.name().startsWith(write + " with an ")
+                .anyMatch(kind -> kind.name().isRefusalOf(write)
                         && usual.countsOf(kind.name()).getMax() == 0
                         && kind.cameAfter(hit.nanos()));
     }

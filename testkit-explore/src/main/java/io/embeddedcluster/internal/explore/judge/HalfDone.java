@@ -1,9 +1,10 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Usual;
-import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,10 +30,10 @@ final class HalfDone {
     private static final String UNKNOWN = "";
 
     /** One value of one place, without the words that differ between the runs. */
-    private record Item(String place, String value) {}
+    private record Item(Place place, String value) {}
 
     /** How often a state has each value, and how many messages wait in each place. */
-    private record Content(Map<Item, Long> counts, Map<String, Long> waitingCounts) {
+    private record Tally(Map<Item, Long> counts, Map<Place, Long> waitingCounts) {
 
         long count(Item item) {
             return counts.getOrDefault(item, 0L);
@@ -41,20 +42,20 @@ final class HalfDone {
 
     private final List<TestCalls> samples;
     private final UnaryOperator<String> mask;
-    private final Content own;
-    private final Set<String> readPlaces;
+    private final Tally own;
+    private final Set<Place> readPlaces;
 
     private HalfDone(List<TestCalls> samples, State state) {
         this.samples = samples;
         mask = Mask.of(samples.stream()
                 .map(sample -> places(sample)
-                        .flatMap(place -> Stream.concat(Stream.of(place.getKey()), place.getValue().values().stream()))
+                        .flatMap(place -> Stream.concat(place.getKey().names(), place.getValue().values().stream()))
                         .collect(Collectors.toSet()))
                 .toList());
-        own = content(state);
+        own = tally(state);
         readPlaces = Stream.concat(samples.stream().flatMap(HalfDone::places), state.places().entrySet().stream())
-                .filter(place -> place.getValue().kind() == State.Kind.EFFECTS || isRead(place.getKey()))
-                .map(place -> mask.apply(place.getKey()))
+                .filter(place -> place.getKey().kind() == Place.Kind.LIST || isRead(place.getKey()))
+                .map(place -> place.getKey().renamed(mask))
                 .collect(Collectors.toSet());
     }
 
@@ -64,7 +65,7 @@ final class HalfDone {
      * @param state at rest, after the test has failed
      * @param keepsApplication false if the test may have closed an application that would still do the missing part
      */
-    static Optional<Difference> of(Usual usual, State state, boolean keepsApplication) {
+    static Optional<Difference.Decisive> of(Usual usual, State state, boolean keepsApplication) {
         List<TestCalls> samples = Objects.requireNonNullElse(usual.calls(), List.of());
         boolean mayWorkLater = usual.background() == null
                 || !usual.background().isEmpty()
@@ -86,32 +87,32 @@ final class HalfDone {
         return sample.calls().stream().flatMap(call -> Stream.of(call.before(), call.after()));
     }
 
-    private static Stream<Map.Entry<String, State.Place>> places(TestCalls sample) {
+    private static Stream<Map.Entry<Place, Contents>> places(TestCalls sample) {
         return states(sample).flatMap(state -> state.places().entrySet().stream());
     }
 
-    /** The name of a table can begin with its schema, which a statement can lack. */
-    private boolean isRead(String place) {
-        String name = Occurrence.general(place).toLowerCase(Locale.ROOT).replaceFirst("^table \\w+\\.", "table ");
-        return samples.stream().allMatch(sample -> sample.reads().stream().anyMatch(read -> name.endsWith(" " + read)));
+    /** A statement can lack the schema of its table, so the scope of a place does not count. */
+    private boolean isRead(Place place) {
+        String name = Occurrence.general(place.name()).toLowerCase(Locale.ROOT);
+        return samples.stream().allMatch(sample -> sample.reads().contains(name));
     }
 
-    private Content content(State state) {
-        Content content = new Content(new LinkedHashMap<>(), new HashMap<>());
-        state.places().forEach((name, place) -> {
-            String masked = mask.apply(name);
-            content.waitingCounts().merge(masked, place.waitingCount(), Long::sum);
-            if (place.hasValues()) {
-                place.values()
-                        .forEach(value -> content.counts().merge(new Item(masked, mask.apply(value)), 1L, Long::sum));
+    private Tally tally(State state) {
+        Tally tally = new Tally(new LinkedHashMap<>(), new HashMap<>());
+        state.places().forEach((place, contents) -> {
+            Place masked = place.renamed(mask);
+            tally.waitingCounts().merge(masked, contents.waitingCount(), Long::sum);
+            if (contents.hasValues()) {
+                contents.values()
+                        .forEach(value -> tally.counts().merge(new Item(masked, mask.apply(value)), 1L, Long::sum));
             } else {
-                content.counts().merge(new Item(masked, UNKNOWN), place.count(), Long::sum);
+                tally.counts().merge(new Item(masked, UNKNOWN), contents.count(), Long::sum);
             }
         });
-        return content;
+        return tally;
     }
 
-    private Optional<Difference> difference() {
+    private Optional<Difference.Decisive> difference() {
         List<Call> calls = IntStream.range(0, samples.get(0).calls().size())
                 .mapToObj(Call::new)
                 .toList();
@@ -123,24 +124,22 @@ final class HalfDone {
     /** Compares the state with one call. A place counts only if all samples agree on it. */
     private final class Call {
         private final String name;
-        private final Content before;
-        private final Content after;
+        private final Tally before;
+        private final Tally after;
         private final List<Item> items;
 
         Call(int index) {
             List<TestCalls.Call> all =
                     samples.stream().map(sample -> sample.calls().get(index)).toList();
-            List<Content> befores =
-                    all.stream().map(call -> content(call.before())).toList();
-            List<Content> afters =
-                    all.stream().map(call -> content(call.after())).toList();
+            List<Tally> befores = all.stream().map(call -> tally(call.before())).toList();
+            List<Tally> afters = all.stream().map(call -> tally(call.after())).toList();
             name = all.get(0).name();
             before = befores.get(0);
             after = afters.get(0);
-            Set<String> unsteady = Stream.of(befores, afters)
-                    .flatMap(contents -> items(contents.stream())
-                            .filter(item -> contents.stream()
-                                            .map(content -> content.count(item))
+            Set<Place> unsteady = Stream.of(befores, afters)
+                    .flatMap(tallies -> items(tallies.stream())
+                            .filter(item -> tallies.stream()
+                                            .map(tally -> tally.count(item))
                                             .distinct()
                                             .count()
                                     > 1))
@@ -151,9 +150,8 @@ final class HalfDone {
                     .toList();
         }
 
-        private Stream<Item> items(Stream<Content> contents) {
-            return contents.flatMap(content -> content.counts().keySet().stream())
-                    .distinct();
+        private Stream<Item> items(Stream<Tally> tallies) {
+            return tallies.flatMap(tally -> tally.counts().keySet().stream()).distinct();
         }
 
         private Stream<Item> read() {
@@ -166,7 +164,7 @@ final class HalfDone {
                     && (changed(before, own).isEmpty() || changed(own, after).isEmpty());
         }
 
-        Optional<Difference> half() {
+        Optional<Difference.Decisive> half() {
             boolean isBetween = read().allMatch(item ->
                     Long.signum(own.count(item) - before.count(item)) * Long.signum(own.count(item) - after.count(item))
                             <= 0);
@@ -176,27 +174,17 @@ final class HalfDone {
             return changed(before, own)
                     .filter(any -> isBetween && !hasNewValue && !hasWaitingWork)
                     .flatMap(done -> changed(own, after)
-                            .map(missing -> new Difference(Difference.Harm.HALF_DONE, words(done, missing))));
+                            .map(missing -> new HalfOfCall(name, part(done, before, own), part(missing, own, after))));
         }
 
         /** {@return a value that the test reads, and that two states do not have equally often} A new value says more than a removed value. */
-        private Optional<Item> changed(Content earlier, Content later) {
+        private Optional<Item> changed(Tally earlier, Tally later) {
             return read().filter(item -> earlier.count(item) != later.count(item))
                     .min(Comparator.comparing(item -> later.count(item) < earlier.count(item)));
         }
 
-        private String words(Item done, Item missing) {
-            String first =
-                    done.place() + (own.count(done) > before.count(done) ? " has " : " no longer has ") + words(done);
-            String second = (missing.place().equals(done.place()) ? "" : missing.place() + " ")
-                    + (after.count(missing) > own.count(missing) ? "lacks " : "still has ")
-                    + words(missing);
-            return name + " has failed. " + Character.toUpperCase(first.charAt(0)) + first.substring(1) + ", but "
-                    + second;
-        }
-
-        private String words(Item item) {
-            return item.value().equals(UNKNOWN) ? "a value of this call" : RecordText.quoted(item.value());
+        private HalfOfCall.Part part(Item item, Tally earlier, Tally later) {
+            return new HalfOfCall.Part(item.place(), item.value(), later.count(item) > earlier.count(item));
         }
     }
 }

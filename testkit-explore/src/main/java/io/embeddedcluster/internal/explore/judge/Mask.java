@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.history.RecordText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +14,6 @@ import java.util.stream.IntStream;
 final class Mask {
 
     private static final Pattern WORD = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+|[\\p{L}\\p{N}]+");
-
-    private static final String CELLS = ", ";
 
     private Mask() {}
 
@@ -44,15 +43,14 @@ final class Mask {
      * usual value has too.
      */
     static String besideUsual(String value, String masked, String usual) {
-        String[] cells = value.split(CELLS, -1);
-        String[] maskedCells = masked.split(CELLS, -1);
-        String[] usualCells = usual.split(CELLS, -1);
-        return cells.length != usualCells.length || cells.length != maskedCells.length
+        List<String> cells = RecordText.fields(value);
+        List<String> maskedCells = RecordText.fields(masked);
+        List<String> usualCells = RecordText.fields(usual);
+        return cells.size() != usualCells.size() || cells.size() != maskedCells.size()
                 ? value
-                : IntStream.range(0, cells.length)
-                        .mapToObj(index -> maskedCells[index].equals(usualCells[index])
-                                ? readable(usualCells[index])
-                                : cells[index])
-                        .collect(Collectors.joining(CELLS));
+                : RecordText.joined(IntStream.range(0, cells.size())
+                        .mapToObj(index -> maskedCells.get(index).equals(usualCells.get(index))
+                                ? readable(usualCells.get(index))
+                                : cells.get(index)));
     }
 }

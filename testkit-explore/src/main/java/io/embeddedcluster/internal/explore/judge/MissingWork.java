@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.Usual;
-import io.embeddedcluster.internal.explore.record.Work;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.function.LongUnaryOperator;
 public final class MissingWork {
     private MissingWork() {}
 
-    static List<String> of(RunRecord run) {
+    static List<WorkKind> of(RunRecord run) {
         return of(run.usual(), run.counts(), LongUnaryOperator.identity());
     }
 
@@ -22,7 +22,7 @@ public final class MissingWork {
      * @param counts as in {@link Work}
      * @param share for a usual number, how much of it is due
      */
-    public static List<String> of(Usual usual, Map<String, Integer> counts, LongUnaryOperator share) {
+    public static List<WorkKind> of(Usual usual, Map<WorkKind, Integer> counts, LongUnaryOperator share) {
         return usual.dueKinds().stream()
                 .filter(kind -> !usual.isBackground(kind)
                         && counts.getOrDefault(kind, 0) < share.applyAsLong(dueCount(usual, kind)))
@@ -30,7 +30,7 @@ public final class MissingWork {
     }
 
     /** A number counts only if both runs agree on it. */
-    private static long dueCount(Usual usual, String kind) {
+    private static long dueCount(Usual usual, WorkKind kind) {
         IntSummaryStatistics due = usual.works().stream()
                 .mapToInt(work -> work.due().getOrDefault(kind, 0))
                 .summaryStatistics();

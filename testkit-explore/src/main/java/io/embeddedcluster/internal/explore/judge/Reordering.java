@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.record.MessageTrail;
 import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.history.RecordText;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param earlier the message that comes first without faults
  * @param victim the place that has got the messages in the wrong order; a table or key, if it ends with the contents of the earlier message
  */
-public record Reordering(Cause cause, String source, String earlier, String later, String victim) {
+public record Reordering(Cause cause, Place source, String earlier, String later, Place victim) implements Difference {
 
     private static final int MOST_MESSAGES = 200;
 
@@ -39,14 +40,13 @@ public record Reordering(Cause cause, String source, String earlier, String late
     }
 
     /** A value that is unusual, and the usual value in whose place it stands. */
-    private record WrongValue(String place, String own, String usual) {
+    private record WrongValue(Place place, String own, String usual) {
 
         /** The row must belong to both messages, or a count of 1 instead of 2 would fit the messages {@code order 1} and {@code order 2}. */
         boolean comesFrom(String earlier, String later) {
             return !Collections.disjoint(Words.without(own, usual), Words.without(earlier, later))
                     && !Collections.disjoint(Words.without(usual, own), Words.without(later, earlier))
-                    && !Collections.disjoint(
-                            Words.common(earlier, later), Words.of(place.replace(':', ' ') + " " + own));
+                    && !Collections.disjoint(Words.common(earlier, later), Words.of(place.name() + " " + own));
         }
     }
 
@@ -60,7 +60,7 @@ public record Reordering(Cause cause, String source, String earlier, String late
                         .thenComparing(Reordering::cause));
     }
 
-    private static List<String> values(State state, String place) {
+    private static List<String> values(State state, Place place) {
         return Stream.ofNullable(state.places().get(place))
                 .flatMap(known -> known.values().stream())
                 .limit(MOST_MESSAGES)
@@ -75,7 +75,7 @@ public record Reordering(Cause cause, String source, String earlier, String late
             List<String> right = values(usual.get(0), place).stream().map(mask).toList();
             List<String> present = own.values().stream().map(mask).toList();
             values(state, place).stream()
-                    .filter(value -> own.kind() == State.Kind.STORED && !right.contains(mask.apply(value)))
+                    .filter(value -> place.isStore() && !right.contains(mask.apply(value)))
                     .limit(1)
                     .forEach(value -> Words.nearest(value, right.stream().filter(each -> !present.contains(each)))
                             .ifPresent(other -> wrong.add(new WrongValue(place, value, other))));
@@ -98,54 +98,67 @@ public record Reordering(Cause cause, String source, String earlier, String late
     }
 
     private static Optional<String> key(String message, String other) {
-        return Optional.of(message.split(", ", 2)[0])
-                .filter(key -> message.startsWith(key + ", ") && other.startsWith(key + ", "));
+        List<String> fields = RecordText.fields(message);
+        List<String> ofOther = RecordText.fields(other);
+        return Optional.of(fields.get(0))
+                .filter(key -> fields.size() > 1 && ofOther.size() > 1 && key.equals(ofOther.get(0)));
     }
 
     /** {@return the earlier message in quotes, without the key of both messages} */
     public String quotedEarlier() {
-        return quoted(earlier);
+        return RecordText.quoted(withoutKey(earlier));
     }
 
     /** {@return the same for the later message} */
     public String quotedLater() {
-        return quoted(later);
+        return RecordText.quoted(withoutKey(later));
     }
 
-    private String quoted(String message) {
-        return RecordText.quoted(
-                message.substring(key().map(key -> key.length() + ", ".length()).orElse(0)));
+    private String withoutKey(String message) {
+        return RecordText.joined(RecordText.fields(message).stream().skip(key().isPresent() ? 1 : 0));
     }
 
-    Difference difference() {
-        return new Difference(
-                Difference.Harm.REORDERED,
-                victim + " got " + quotedLater() + " before " + quotedEarlier()
-                        + key().map(" for key "::concat).orElse("") + ", and after it without faults");
+    @Override
+    public Difference.Harm harm() {
+        return Difference.Harm.REORDERED;
+    }
+
+    @Override
+    public Optional<Place> site() {
+        return Optional.of(victim);
+    }
+
+    @Override
+    public List<String> values() {
+        return List.of(withoutKey(later), withoutKey(earlier));
+    }
+
+    @Override
+    public String words() {
+        return victim + " got " + quotedLater() + " before " + quotedEarlier()
+                + key().map(" for key "::concat).orElse("") + ", and after it without faults";
     }
 
     /** One place whose values have an order. */
     private static final class Source {
 
-        private final String name;
+        private final Place place;
         private final UnaryOperator<String> mask;
         private final List<List<String>> usualOrders;
         private final List<String> messages;
         private final Map<String, Long> lastDeliveries = new HashMap<>();
         private final Map<String, String> lanes = new HashMap<>();
 
-        Source(String name, List<State> usual, State state, List<MessageTrail> trails) {
-            this.name = name;
+        Source(Place place, List<State> usual, State state, List<MessageTrail> trails) {
+            this.place = place;
             List<List<String>> samples =
-                    usual.stream().map(sample -> values(sample, name)).toList();
+                    usual.stream().map(sample -> values(sample, place)).toList();
             mask = Mask.of(samples);
             usualOrders = samples.stream()
                     .map(sample -> sample.stream().map(mask).toList())
                     .toList();
-            messages = Objects.requireNonNull(state.places().get(name)).kind() == State.Kind.STORED
-                    ? List.of()
-                    : values(state, name);
-            trails.stream().filter(trail -> name.endsWith(" " + trail.place())).forEach(trail -> {
+            messages = place.isStore() ? List.of() : values(state, place);
+            trails.stream().filter(trail -> place.name().equals(trail.place())).forEach(trail -> {
                 lanes.put(trail.value(), trail.lane());
                 trail.deliveryMicros().forEach(micros -> lastDeliveries.merge(trail.value(), micros, Math::max));
             });
@@ -172,7 +185,7 @@ public record Reordering(Cause cause, String source, String earlier, String late
         }
 
         private Optional<Reordering> pair(String earlier, String later, List<WrongValue> wrong) {
-            Optional<String> victim = wrong.stream()
+            Optional<Place> victim = wrong.stream()
                     .filter(value -> value.comesFrom(earlier, later))
                     .map(WrongValue::place)
                     .findFirst();
@@ -191,7 +204,7 @@ public record Reordering(Cause cause, String source, String earlier, String late
                 case DELIVERY -> belongTogether;
                 case WORK -> victim.isPresent();
             };
-            return Optional.of(new Reordering(cause, name, earlier, later, victim.orElse(name)))
+            return Optional.of(new Reordering(cause, place, earlier, later, victim.orElse(place)))
                     .filter(any -> isShown);
         }
 

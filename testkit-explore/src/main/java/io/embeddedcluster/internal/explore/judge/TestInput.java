@@ -1,7 +1,10 @@
 package io.embeddedcluster.internal.explore.judge;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.record.Sends;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.moment.Hit;
@@ -27,9 +30,9 @@ record TestInput(Usual usual, Sends sends, boolean hasInstances) {
      * Returns whether a fault has broken the connection of the test before its input had arrived. The test and the application can share a
      * connection. Without servers, each conversation of the application begins with a send, so an early send is no input.
      *
-     * @param lacking the names of the topics, queues and steps that have got fewer messages than without faults
+     * @param lacking the topics, queues and steps that have got fewer messages than without faults
      */
-    boolean mayHaveLostInput(List<Hit> hits, List<String> lacking) {
+    boolean mayHaveLostInput(List<Hit> hits, List<WorkKind> lacking) {
         List<SeenCall> input = sends(this::isInput).toList();
         long handledCount = handledInputCount();
         if (input.isEmpty()
@@ -46,15 +49,15 @@ record TestInput(Usual usual, Sends sends, boolean hasInstances) {
                 && input.stream()
                         .filter(send -> send.target() == SeenCall.Target.SERVER)
                         .filter(send -> hits.stream().anyMatch(hit -> hit.mayHaveCutOff(send)))
-                        .anyMatch(send -> lacking.stream().anyMatch(name -> mayLeadTo(send, name)));
+                        .anyMatch(send -> lacking.stream().anyMatch(work -> mayLeadTo(send, work)));
     }
 
     /** {@return the topics and queues that only the test has sent to, if the test has ended before it has sent all its input} */
-    Set<String> placesWithLessInput() {
+    Set<Place> placesWithLessInput() {
         if (handledInputCount() >= usual.inputCount()) {
             return Set.of();
         }
-        Set<String> ofApplication = placesOf(send -> !isInput(send)).collect(Collectors.toSet());
+        Set<Place> ofApplication = placesOf(send -> !isInput(send)).collect(Collectors.toSet());
         return placesOf(this::isInput)
                 .filter(place -> !ofApplication.contains(place))
                 .collect(Collectors.toSet());
@@ -65,7 +68,7 @@ record TestInput(Usual usual, Sends sends, boolean hasInstances) {
      * also if the test sends through the application.
      */
     LongUnaryOperator shareOfRounds() {
-        List<String> kinds = sends(send -> send.side() == FaultType.Side.BEFORE)
+        List<StepName> kinds = sends(send -> send.side() == FaultType.Side.BEFORE)
                 .flatMap(send -> send.steps().stream())
                 .toList();
         if (kinds.isEmpty()) {
@@ -89,16 +92,14 @@ record TestInput(Usual usual, Sends sends, boolean hasInstances) {
                 .count();
     }
 
-    private Stream<String> placesOf(Predicate<SeenCall> isWanted) {
-        return sends(isWanted)
-                .flatMap(send -> send.subjects().stream())
-                .map(subject -> subject.kind() + " " + subject.name());
+    private Stream<Place> placesOf(Predicate<SeenCall> isWanted) {
+        return sends(isWanted).flatMap(send -> send.subjects().stream()).flatMap(subject -> Place.of(subject).stream());
     }
 
-    private boolean mayLeadTo(SeenCall send, String name) {
+    private boolean mayLeadTo(SeenCall send, WorkKind work) {
         return send.steps().stream()
-                .anyMatch(step -> step.equals(name)
-                        || sends.reaches().getOrDefault(step, Set.of()).contains(name));
+                .anyMatch(step -> step.equals(work)
+                        || sends.reaches().getOrDefault(step, Set.of()).contains(work));
     }
 
     private static boolean losesOwnWrite(Hit hit) {

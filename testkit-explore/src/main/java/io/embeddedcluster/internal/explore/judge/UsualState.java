@@ -1,10 +1,9 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.judge.Difference.Harm;
 import io.embeddedcluster.internal.explore.record.State;
-import io.embeddedcluster.internal.explore.record.State.Kind;
-import io.embeddedcluster.internal.explore.record.State.Place;
-import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
@@ -40,93 +38,88 @@ public record UsualState(List<State> samples) {
      * @param withLessInput the places whose losses do not count
      * @param share for a number of values without faults, how many values the test has asked for in this run
      */
-    public List<Difference> differences(State state, Set<String> withLessInput, LongUnaryOperator share) {
+    public List<Difference> differences(State state, Set<Place> withLessInput, LongUnaryOperator share) {
         boolean hasStores = state.hasStores() && samples.stream().allMatch(State::hasStores);
-        UnaryOperator<String> naming = naming();
-        List<Map<String, Place>> usual = placesOfSamples(naming);
-        List<String> excused = withLessInput.stream().map(naming).toList();
-        Map<String, Place> own = places(state, naming);
-        Map<String, Place> all = new TreeMap<>(own);
-        all.putAll(usual.get(0));
-        return all.entrySet().stream()
-                .filter(place -> hasStores || place.getValue().kind() != Kind.STORED)
-                .flatMap(place -> {
-                    String name = place.getKey();
-                    Kind kind = place.getValue().kind();
-                    return compare(name, own.getOrDefault(name, empty(kind)), inEachSample(name, kind, usual), share)
-                            .filter(each -> each.harm() != Difference.Harm.LOST || !excused.contains(name));
-                })
+        UnaryOperator<Place> naming = naming();
+        List<Map<Place, Contents>> usual = placesOfSamples(naming);
+        List<Place> excused = withLessInput.stream().map(naming).toList();
+        Map<Place, Contents> own = places(state, naming);
+        return Stream.concat(own.keySet().stream(), usual.get(0).keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(place -> hasStores || !place.isStore())
+                .flatMap(place -> compare(
+                                place, own.getOrDefault(place, Contents.NONE), inEachSample(place, usual), share)
+                        .filter(each -> each.harm() != Harm.LOST || !excused.contains(place)))
                 .sorted(Comparator.comparing(Difference::harm))
                 .limit(MOST_DIFFERENCES)
                 .toList();
     }
 
     /** {@return a topic or queue in which this message lies aside} */
-    Optional<String> placeAside(State state, String message) {
-        UnaryOperator<String> naming = naming();
-        List<Map<String, Place>> usual = placesOfSamples(naming);
+    Optional<Place> placeAside(State state, String message) {
+        UnaryOperator<Place> naming = naming();
+        List<Map<Place, Contents>> usual = placesOfSamples(naming);
         return state.places().entrySet().stream()
-                .filter(place -> {
-                    Place own = place.getValue();
-                    return own.values().contains(message)
-                            && liesAside(own, inEachSample(naming.apply(place.getKey()), own.kind(), usual));
-                })
+                .filter(own -> own.getValue().values().contains(message)
+                        && liesAside(own.getKey(), own.getValue(), inEachSample(naming.apply(own.getKey()), usual)))
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
     }
 
     /** A message lies aside in a topic or queue that gets no message without faults. A queue whose messages have expired only delays a retry. */
-    private static boolean liesAside(Place own, List<Place> usual) {
-        return own.kind() == Kind.MESSAGES
+    private static boolean liesAside(Place place, Contents own, List<Contents> usual) {
+        return place.hasMessages()
                 && own.expiredCount() < own.count()
-                && usual.stream().allMatch(place -> place.count() == 0);
+                && usual.stream().allMatch(sample -> sample.count() == 0);
     }
 
-    private static List<Place> inEachSample(String name, Kind kind, List<Map<String, Place>> usual) {
+    private static List<Contents> inEachSample(Place place, List<Map<Place, Contents>> usual) {
         return usual.stream()
-                .map(sample -> sample.getOrDefault(name, empty(kind)))
+                .map(sample -> sample.getOrDefault(place, Contents.NONE))
                 .toList();
     }
 
-    private static Place empty(Kind kind) {
-        return new Place(kind, 0, List.of(), 0);
-    }
-
-    private List<Map<String, Place>> placesOfSamples(UnaryOperator<String> naming) {
+    private List<Map<Place, Contents>> placesOfSamples(UnaryOperator<Place> naming) {
         return samples.stream().map(sample -> places(sample, naming)).toList();
     }
 
-    private UnaryOperator<String> naming() {
-        return Mask.of(samples.stream().map(sample -> sample.places().keySet()).toList());
+    private UnaryOperator<Place> naming() {
+        UnaryOperator<String> mask = Mask.of(samples.stream()
+                .map(sample ->
+                        sample.places().keySet().stream().flatMap(Place::names).toList())
+                .toList());
+        return place -> place.renamed(mask);
     }
 
-    private static Map<String, Place> places(State state, UnaryOperator<String> naming) {
+    private static Map<Place, Contents> places(State state, UnaryOperator<Place> naming) {
         return state.places().entrySet().stream()
-                .collect(Collectors.toMap(place -> naming.apply(place.getKey()), Map.Entry::getValue, Place::plus));
+                .collect(Collectors.toMap(place -> naming.apply(place.getKey()), Map.Entry::getValue, Contents::plus));
     }
 
-    private static Stream<Difference> compare(String name, Place own, List<Place> usual, LongUnaryOperator share) {
+    private static Stream<Difference> compare(
+            Place place, Contents own, List<Contents> usual, LongUnaryOperator share) {
         long usualCount = usual.get(0).count();
-        if (usual.stream().anyMatch(place -> place.count() != usualCount)) {
+        if (usual.stream().anyMatch(sample -> sample.count() != usualCount)) {
             return Stream.empty();
         }
-        if (usualCount == 0 && own.kind() == Kind.MESSAGES) {
-            return liesAside(own, usual) ? ofCounts(name, own, 0) : Stream.empty();
+        if (usualCount == 0 && place.hasMessages()) {
+            return liesAside(place, own, usual) ? ofCounts(place, own, 0) : Stream.empty();
         }
-        Stream<Difference> stuck = own.waitingCount() > 0 && usual.stream().allMatch(place -> place.waitingCount() == 0)
-                ? Stream.of(new Difference(
-                        Harm.STUCK,
-                        name + " has " + number(own.waitingCount(), own.kind()) + " that no consumer has confirmed"))
-                : Stream.empty();
-        UnaryOperator<String> mask = Mask.of(usual.stream().map(Place::values).toList());
+        Stream<Difference> stuck =
+                own.waitingCount() > 0 && usual.stream().allMatch(sample -> sample.waitingCount() == 0)
+                        ? Stream.of(new Difference.Waiting(place, own.waitingCount()))
+                        : Stream.empty();
+        UnaryOperator<String> mask =
+                Mask.of(usual.stream().map(Contents::values).toList());
         List<Map<String, Long>> copies =
-                usual.stream().map(place -> copies(place, mask)).distinct().toList();
-        boolean hasValues = own.hasValues() && usual.stream().allMatch(Place::hasValues) && copies.size() == 1;
+                usual.stream().map(sample -> copies(sample, mask)).distinct().toList();
+        boolean hasValues = own.hasValues() && usual.stream().allMatch(Contents::hasValues) && copies.size() == 1;
         long dueCount = share.applyAsLong(usualCount);
         boolean hasItsShare = dueCount < usualCount
                 && (hasValues ? commonCount(copies(own, mask), copies.get(0)) : own.count()) >= dueCount;
         Stream<Difference> ofData =
-                hasValues ? ofValues(name, own, mask, copies.get(0)) : ofCounts(name, own, usualCount);
+                hasValues ? ofValues(place, own, mask, copies.get(0)) : ofCounts(place, own, usualCount);
         return Stream.concat(ofData.filter(each -> !hasItsShare || each.harm() == Harm.DOUBLED), stuck);
     }
 
@@ -136,63 +129,38 @@ public record UsualState(List<State> samples) {
                 .sum();
     }
 
-    private static Map<String, Long> copies(Place place, UnaryOperator<String> mask) {
-        return place.values().stream().collect(Collectors.groupingBy(mask, LinkedHashMap::new, Collectors.counting()));
+    private static Map<String, Long> copies(Contents contents, UnaryOperator<String> mask) {
+        return contents.values().stream()
+                .collect(Collectors.groupingBy(mask, LinkedHashMap::new, Collectors.counting()));
     }
 
-    private static Stream<Difference> ofCounts(String name, Place own, long usual) {
-        Harm ofNewPlace = own.kind() == Kind.MESSAGES ? Harm.MOVED : Harm.WRONG;
+    private static Stream<Difference> ofCounts(Place place, Contents own, long usual) {
+        Harm ofNewPlace = place.hasMessages() ? Harm.MOVED : Harm.WRONG;
         Harm harm = own.count() < usual ? Harm.LOST : usual == 0 ? ofNewPlace : Harm.DOUBLED;
-        return own.count() == usual
-                ? Stream.empty()
-                : Stream.of(new Difference(
-                        harm, name + " has " + number(own.count(), own.kind()) + ", and " + usual + " without faults"));
+        return own.count() == usual ? Stream.empty() : Stream.of(new Difference.Count(harm, place, own.count(), usual));
     }
 
     private static Stream<Difference> ofValues(
-            String name, Place place, UnaryOperator<String> mask, Map<String, Long> usual) {
-        Map<String, Long> own = copies(place, mask);
-        Function<String, String> often =
-                value -> name + " has " + quoted(value) + " " + Difference.times(own.getOrDefault(value, 0L)) + ", and "
-                        + Difference.times(usual.getOrDefault(value, 0L)) + " without faults";
+            Place place, Contents contents, UnaryOperator<String> mask, Map<String, Long> usual) {
+        Map<String, Long> own = copies(contents, mask);
+        Function<String, Difference> often = value -> new Difference.Copies(
+                place, Mask.readable(value), own.getOrDefault(value, 0L), usual.getOrDefault(value, 0L));
         Optional<String> doubled = usual.keySet().stream()
                 .filter(value -> own.getOrDefault(value, 0L) > usual.getOrDefault(value, 0L))
                 .findFirst();
         List<String> lost = usual.keySet().stream()
                 .filter(value -> own.getOrDefault(value, 0L) < usual.getOrDefault(value, 0L))
                 .toList();
-        Optional<Difference> wrong = place.values().stream()
+        Optional<Difference> wrong = contents.values().stream()
                 .filter(value -> !usual.containsKey(mask.apply(value)))
                 .findFirst()
-                .map(value -> new Difference(
-                        Harm.WRONG,
-                        name + " has "
-                                + Words.nearest(value, lost.stream())
-                                        .map(right ->
-                                                RecordText.quoted(Mask.besideUsual(value, mask.apply(value), right))
-                                                        + ", and " + quoted(right))
-                                        .orElseGet(() -> RecordText.quoted(value) + " "
-                                                + Difference.times(Collections.frequency(place.values(), value))
-                                                + ", and never")
-                                + " without faults"));
+                .map(value -> Words.nearest(value, lost.stream())
+                        .<Difference>map(right -> new Difference.OtherValue(
+                                place, Mask.besideUsual(value, mask.apply(value), right), Mask.readable(right)))
+                        .orElseGet(() -> new Difference.Copies(
+                                place, value, Collections.frequency(contents.values(), value), 0)));
         return Stream.concat(
-                doubled.map(value -> new Difference(Harm.DOUBLED, often.apply(value))).stream(),
-                wrong
-                        .or(() -> lost.stream()
-                                .findFirst()
-                                .map(value -> new Difference(
-                                        Harm.LOST,
-                                        own.containsKey(value)
-                                                ? often.apply(value)
-                                                : name + " lacks " + quoted(value))))
-                        .stream());
-    }
-
-    private static String quoted(String masked) {
-        return RecordText.quoted(Mask.readable(masked));
-    }
-
-    private static String number(long count, Kind kind) {
-        return count + (kind == Kind.MESSAGES ? " message" : " value") + (count == 1 ? "" : "s");
+                doubled.map(often).stream(),
+                wrong.or(() -> lost.stream().findFirst().map(often)).stream());
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan;
 
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
 import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.Traces;
@@ -42,7 +43,7 @@ public record Baseline(
         int population,
         boolean hasOneClient,
         Work atRest,
-        @Nullable Set<String> background,
+        @Nullable Set<WorkKind> background,
         Traces traces,
         List<State> states,
         Hold hold,

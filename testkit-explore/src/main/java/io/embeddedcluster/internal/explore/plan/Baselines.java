@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.plan;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
 import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Usual;
@@ -11,9 +12,9 @@ import io.embeddedcluster.internal.moment.Progress;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -77,7 +78,7 @@ public record Baselines(Baseline first, Baseline second, Hold hold, List<TestCal
 
     /** {@return what both runs have observed} */
     public Usual usual() {
-        List<Set<String>> backgrounds =
+        List<Set<WorkKind>> backgrounds =
                 both().flatMap(run -> Stream.ofNullable(run.background())).toList();
         return new Usual(
                 both().map(run -> new Work(run.atRest().counts(), run.atEnd().due()))
@@ -93,8 +94,8 @@ public record Baselines(Baseline first, Baseline second, Hold hold, List<TestCal
                 calls.isEmpty() ? null : calls);
     }
 
-    private static Set<String> union(Stream<Set<String>> sets) {
-        return sets.flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
+    private static <T> Set<T> union(Stream<Set<T>> sets) {
+        return sets.flatMap(Set::stream).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** An application can do all its work again after a fault. If its heartbeats are not known, each further write can be a heartbeat. */

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Moments;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -11,14 +12,20 @@ import java.util.stream.Collectors;
 /**
  * The faults of one run.
  *
- * @param position which occurrence of the moment gets the first fault: {@code middle}, {@code first}, {@code last} or {@link #OTHER}
+ * @param position which occurrence of the moment gets the first fault
  * @param aims one or two faults
  * @param isInSetUp whether the fault waits for its moment already before the test method
  */
-public record Case(String position, List<ArmedFault.Aim> aims, boolean isInSetUp) implements Serializable {
+public record Case(Position position, List<ArmedFault.Aim> aims, boolean isInSetUp) implements Serializable {
 
-    /** The position of a call that only its number names. */
-    public static final String OTHER = "other";
+    /** The position of a call among the calls of its moment. */
+    public enum Position {
+        FIRST,
+        MIDDLE,
+        LAST,
+        /** Only the number of the call names it. */
+        OTHER
+    }
 
     /** Follows the name of a case in the name of each case that adds a later fault. */
     public static final String THEN = ", then ";
@@ -26,7 +33,7 @@ public record Case(String position, List<ArmedFault.Aim> aims, boolean isInSetUp
     private static final Set<String> LOST_ANSWERS = Set.of("lose-answer", "close-after");
 
     /** Makes a case of the test method. */
-    public Case(String position, List<ArmedFault.Aim> aims) {
+    public Case(Position position, List<ArmedFault.Aim> aims) {
         this(position, aims, false);
     }
 
@@ -83,8 +90,10 @@ public record Case(String position, List<ArmedFault.Aim> aims, boolean isInSetUp
     /** {@return a name that does not depend on how often the moment has come} */
     public String name() {
         ArmedFault.Aim first = aims.get(0);
-        String place =
-                (position.equals(OTHER) ? " at call " + first.call() + " of " : " at the " + position + " ") + moment();
+        String place = (position == Position.OTHER
+                        ? " at call " + first.call() + " of "
+                        : " at the " + position.name().toLowerCase(Locale.ROOT) + " ")
+                + moment();
         return lastAim().moment().equals(moment()) && lastAim().call() <= first.call() + 1
                 ? faults() + place
                 : first.fault() + place + THEN + lastAim().fault() + " at a later "

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.plan;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.explore.plan.Case.Position;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounter;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Moment;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Option;
@@ -30,7 +31,8 @@ public record Plan(List<Case> cases, List<Case> further) {
     private static final int LAST_RANK_OF_PAIRS = 2;
 
     /** How much a position adds to the rank of a fault. At a middle occurrence, the application has both finished work and open work. */
-    private static final Map<String, Integer> RANK_OF_POSITION = Map.of("middle", 0, "last", 2, "first", 3);
+    private static final Map<Position, Integer> RANK_OF_POSITION =
+            Map.of(Position.MIDDLE, 0, Position.LAST, 2, Position.FIRST, 3);
 
     private static final int RANK_OF_READS = 3;
     private static final int RANK_OF_USUAL_CALL = 9;
@@ -111,7 +113,7 @@ public record Plan(List<Case> cases, List<Case> further) {
         Stream<Ranked> inTest = moments.stream()
                 .filter(moment ->
                         ofSetUp.stream().noneMatch(early -> early.name().equals(moment.name())))
-                .sorted(Comparator.comparing((Moment moment) -> !moment.name().startsWith(FaultType.EFFECT))
+                .sorted(Comparator.comparing((Moment moment) -> !moment.api().equals(FaultType.EFFECT))
                         .thenComparingInt(moment -> moment.role().isWork()
                                 ? -Collections.max(moment.counts().values())
                                 : 0))
@@ -164,8 +166,8 @@ public record Plan(List<Case> cases, List<Case> further) {
         return moments.stream()
                 .flatMap(moment -> moment.faultTypes().stream()
                         .filter(faultType -> isSpared(moment, faultType))
-                        .map(faultType ->
-                                new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
+                        .map(faultType -> new Case(
+                                Position.FIRST, List.of(new ArmedFault.Aim(moment.name(), 1, faultType.name())))))
                 .toList();
     }
 
@@ -189,10 +191,10 @@ public record Plan(List<Case> cases, List<Case> further) {
                         .map(call -> single(moment, faultType, call.getKey(), call.getValue())));
     }
 
-    private static Ranked single(Moment moment, Option faultType, int call, String position) {
+    private static Ranked single(Moment moment, Option faultType, int call, Position position) {
         int rank = faultType.rank()
                 + (isPlainRead(moment, faultType) || moment.role() == RequestRole.BETWEEN_CALLS ? RANK_OF_READS : 0)
-                + (position.equals(Case.OTHER) && !moment.unusualCalls().contains(call) ? RANK_OF_USUAL_CALL : 0)
+                + (position == Position.OTHER && !moment.unusualCalls().contains(call) ? RANK_OF_USUAL_CALL : 0)
                 + rankOf(faultType, call, position);
         return new Ranked(
                 rank,
@@ -201,14 +203,14 @@ public record Plan(List<Case> cases, List<Case> further) {
     }
 
     /** A long fault costs as much as ten other faults, and a start has many requests that differ little. */
-    private static boolean isFurther(Moment moment, Option faultType, String position) {
+    private static boolean isFurther(Moment moment, Option faultType, Position position) {
         if (moment.role() == RequestRole.STARTS) {
-            return !faultType.name().equals("outage") && !moment.name().startsWith(FaultType.START);
+            return !faultType.name().equals("outage") && !moment.api().equals(FaultType.START);
         }
         if (faultType.lastsLong() && !suitsColdCache(faultType)) {
-            return !position.equals("middle") || moment.role() == RequestRole.READS;
+            return position != Position.MIDDLE || moment.role() == RequestRole.READS;
         }
-        return position.equals(Case.OTHER);
+        return position == Position.OTHER;
     }
 
     private static boolean isPlainRead(Moment moment, Option faultType) {
@@ -219,26 +221,28 @@ public record Plan(List<Case> cases, List<Case> further) {
         return faultType.traits().contains(FaultType.Trait.SUITS_COLD_CACHE);
     }
 
-    private static int rankOf(Option faultType, int call, String position) {
+    private static int rankOf(Option faultType, int call, Position position) {
         boolean isSwapped = faultType.traits().contains(FaultType.Trait.SUITS_FIRST_CALL);
-        String ranked = isSwapped && call == 1 ? "middle" : isSwapped && position.equals("middle") ? "first" : position;
+        Position ranked = isSwapped && call == 1
+                ? Position.MIDDLE
+                : isSwapped && position == Position.MIDDLE ? Position.FIRST : position;
         return RANK_OF_POSITION.getOrDefault(ranked, 0);
     }
 
     /** {@return the position of each occurrence to try} */
-    private static Map<Integer, String> calls(Moment moment, Option faultType) {
+    private static Map<Integer, Position> calls(Moment moment, Option faultType) {
         List<Integer> all = targets(moment, faultType);
-        Map<Integer, String> calls = new LinkedHashMap<>();
+        Map<Integer, Position> calls = new LinkedHashMap<>();
         if (!all.isEmpty() && moment.role() == RequestRole.STARTS) {
-            calls.put(1, "first");
+            calls.put(1, Position.FIRST);
         } else if (!all.isEmpty()) {
-            calls.put(middle(all), "middle");
-            calls.putIfAbsent(all.get(all.size() - 1), "last");
-            calls.putIfAbsent(all.get(0), "first");
+            calls.put(middle(all), Position.MIDDLE);
+            calls.putIfAbsent(all.get(all.size() - 1), Position.LAST);
+            calls.putIfAbsent(all.get(0), Position.FIRST);
             all.stream()
                     .sorted(Comparator.comparing(call -> !moment.unusualCalls().contains(call)))
                     .limit(faultType.lastsLong() ? 0 : MOST_CALLS)
-                    .forEach(call -> calls.putIfAbsent(call, Case.OTHER));
+                    .forEach(call -> calls.putIfAbsent(call, Position.OTHER));
         }
         return calls;
     }
@@ -267,7 +271,7 @@ public record Plan(List<Case> cases, List<Case> further) {
             return best.stream()
                     .filter(second -> second.side() == first.side())
                     .map(second -> new Case(
-                            "middle",
+                            Position.MIDDLE,
                             List.of(
                                     new ArmedFault.Aim(moment.name(), call, first.name()),
                                     new ArmedFault.Aim(moment.name(), call + 1, second.name()))));

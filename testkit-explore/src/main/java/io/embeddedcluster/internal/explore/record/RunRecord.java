@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.moment.Hit;
 import java.io.Serializable;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record RunRecord(
         Usual usual,
         List<FaultRecord> faults,
-        Map<String, Integer> counts,
+        Map<WorkKind, Integer> counts,
         State state,
         @Nullable FailureRecord failure)
         implements Serializable {

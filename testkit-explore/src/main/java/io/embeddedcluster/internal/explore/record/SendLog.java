@@ -1,17 +1,21 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -63,19 +67,18 @@ public final class SendLog implements Moments.Listener, AutoCloseable {
                 haveAllOfTestArrived);
     }
 
-    /** @param kinds with names such as {@code topic orders} */
-    private static Map<String, Set<String>> reaches(List<Occurrence> sends, Set<String> kinds) {
-        Map<String, Set<String>> reaches = new TreeMap<>();
+    private static Map<StepName, Set<WorkKind>> reaches(List<Occurrence> sends, Set<WorkKind> kinds) {
+        Map<StepName, Set<WorkKind>> reaches = new LinkedHashMap<>();
         for (Occurrence send : sends) {
             for (RequestSubject subject : send.subjects()) {
-                RequestSubject general = new RequestSubject(subject.kind(), Occurrence.general(subject.name()));
+                boolean isRouted = send.member().traffic().isRouted(subject);
                 reaches.computeIfAbsent(
-                        send.withSubject(subject),
+                        send.stepName(subject),
                         step -> kinds.stream()
-                                .filter(kind -> send.member()
-                                        .traffic()
-                                        .mayLeadTo(general, kind.substring(kind.indexOf(' ') + 1)))
-                                .collect(Collectors.toCollection(TreeSet::new)));
+                                .filter(kind -> isRouted
+                                        || (kind instanceof Place place
+                                                && place.name().equals(step.target())))
+                                .collect(Collectors.toCollection(LinkedHashSet::new)));
             }
         }
         return reaches;

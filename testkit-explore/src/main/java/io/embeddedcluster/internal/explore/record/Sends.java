@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.moment.SeenCall;
 import java.io.Serializable;
 import java.util.List;
@@ -11,14 +13,14 @@ import java.util.Set;
  *
  * @param all each send before and after its server has handled it, oldest first
  * @param receivers the connections that have got messages
- * @param reaches for the name of each send, the usual topics and queues in which its message can end up
+ * @param reaches for the name of each send, the usual work to which its message can lead
  * @param sendersOfLosses for each lost message that its sender had not asked the servers to keep, the connections of this sender
  * @param haveAllOfTestArrived whether each message of the test is known to have reached a server
  */
 public record Sends(
         List<SeenCall> all,
         Set<String> receivers,
-        Map<String, Set<String>> reaches,
+        Map<StepName, Set<WorkKind>> reaches,
         List<Set<String>> sendersOfLosses,
         boolean haveAllOfTestArrived)
         implements Serializable {}

@@ -24,16 +24,16 @@ final class StaleWrites {
 
     private static final int MOST_REQUESTS = 10_000;
 
-    private record Place(ClusterParts member, RequestSubject subject) {}
+    private record Key(ClusterParts member, RequestSubject subject) {}
 
     /** @param overtaker the last write of another client since the read */
     private record Read(String api, Optional<String> overtaker) {}
 
-    private final Map<Place, Map<String, Read>> reads = new HashMap<>();
-    private final Map<String, String> stories = new LinkedHashMap<>();
+    private final Map<Key, Map<String, Read>> reads = new HashMap<>();
+    private final Map<FindingName, String> stories = new LinkedHashMap<>();
 
     /** The subjects of other writes, such as a script or a WATCH, which can protect an update. */
-    private final Set<Place> guarded = new HashSet<>();
+    private final Set<Key> guarded = new HashSet<>();
 
     private long requestCount;
 
@@ -42,11 +42,11 @@ final class StaleWrites {
         EdgeRequest request = handled.request();
         String client = handled.instance().map(Instance::name).orElse(request.peer());
         for (RequestSubject subject : handled.subjects()) {
-            Place place = new Place(handled.member(), subject);
-            if (++requestCount > MOST_REQUESTS || guarded.contains(place)) {
+            Key key = new Key(handled.member(), subject);
+            if (++requestCount > MOST_REQUESTS || guarded.contains(key)) {
                 continue;
             }
-            Map<String, Read> readers = reads.computeIfAbsent(place, first -> new HashMap<>());
+            Map<String, Read> readers = reads.computeIfAbsent(key, first -> new HashMap<>());
             if (handled.role() == RequestRole.READS) {
                 readers.put(client, new Read(request.api(), Optional.empty()));
             } else if (handled.member().traffic().replacesValue(request)) {
@@ -55,7 +55,7 @@ final class StaleWrites {
                         .ifPresent(read -> note(read, request.api(), subject));
                 readers.replaceAll((reader, read) -> new Read(read.api(), Optional.of(request.api())));
             } else {
-                guarded.add(place);
+                guarded.add(key);
             }
         }
     }
@@ -63,13 +63,13 @@ final class StaleWrites {
     private void note(Read read, String write, RequestSubject subject) {
         read.overtaker()
                 .ifPresent(other -> stories.putIfAbsent(
-                        StepLog.STALE_WRITE + " " + Occurrence.general(subject.name()),
+                        FindingName.of(FindingName.STALE_WRITE, subject.name()),
                         other + " of " + subject.kind() + " " + MomentNames.readable(subject.name())
                                 + " came between the " + read.api() + " and the " + write + " of another client"));
     }
 
     /** {@return the story of the first lost update of each kind of subject} */
-    Map<String, String> stories() {
+    Map<FindingName, String> stories() {
         return new LinkedHashMap<>(stories);
     }
 }

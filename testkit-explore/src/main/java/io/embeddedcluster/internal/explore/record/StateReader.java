@@ -1,13 +1,14 @@
 package io.embeddedcluster.internal.explore.record;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.ReportedEffect;
-import io.embeddedcluster.internal.explore.record.State.Kind;
-import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
+import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class StateReader {
     private static final int MOST_VALUES = 1_000;
 
     private final JoinedWorld world;
-    private final Map<String, Place> places = new TreeMap<>();
+    private final Map<Place, Contents> places = new TreeMap<>();
     private final Map<String, List<String>> messages;
     private final Map<String, List<String>> effects;
     private boolean hasStores = true;
@@ -50,7 +51,7 @@ public final class StateReader {
     }
 
     static String valueOf(MessageStory message) {
-        return message.contents().stream().distinct().collect(Collectors.joining(", "));
+        return RecordText.joined(message.contents().stream().distinct());
     }
 
     static <T> Stream<T> unlessTooLong(Supplier<List<T>> history) {
@@ -63,13 +64,12 @@ public final class StateReader {
 
     /** If a system counts no messages, its sends stand for them. */
     private void addMember(ClusterParts member, List<StepLog.Kind> steps) {
-        Map<String, MessageCounts> counts = world.messageCounts(member);
-        counts.forEach((name, count) -> add(
-                name,
-                new Place(
-                        Kind.MESSAGES,
+        Map<Place, MessageCounts> counts = world.messageCounts(member);
+        counts.forEach((place, count) -> add(
+                place,
+                new Contents(
                         count.storedCount(),
-                        messages.getOrDefault(withoutKind(name), List.of()),
+                        messages.getOrDefault(place.name(), List.of()),
                         count.waitingCount(),
                         count.expiredCount())));
         steps.stream()
@@ -77,26 +77,21 @@ public final class StateReader {
                         && step.system().equals(member.name())
                         && step.isWork()
                         && step.role() == RequestRole.SENDS)
-                .forEach(send ->
-                        add("the target of " + send.name(), new Place(Kind.MESSAGES, send.count(), List.of(), 0)));
-        Optional<Map<String, List<String>>> stored = member.data().values();
+                .forEach(send -> add(send.name().receiver(), new Contents(send.count(), List.of(), 0, 0)));
+        Optional<Map<Place, List<String>>> stored = member.data().values();
         hasStores &= stored.isPresent();
-        stored.orElse(Map.of()).forEach((name, values) -> add(name, Place.stored(values)));
+        stored.orElse(Map.of()).forEach((place, values) -> add(place, Contents.of(values)));
     }
 
     private void addEffects(StepLog.Kind steps) {
-        String list = withoutKind(steps.name());
+        String list = steps.name().target();
         List<String> values = effects.getOrDefault(list, List.of());
-        add("list " + list, new Place(Kind.EFFECTS, Math.max(steps.count(), values.size()), values, 0));
+        add(Place.list(list), new Contents(Math.max(steps.count(), values.size()), values, 0, 0));
     }
 
-    private static String withoutKind(String name) {
-        return name.substring(name.indexOf(' ') + 1);
-    }
-
-    private void add(String name, Place place) {
-        if (place.count() > 0) {
-            places.merge(name, place, Place::plus);
+    private void add(Place place, Contents contents) {
+        if (contents.count() > 0) {
+            places.merge(place, contents, Contents::plus);
         }
     }
 }

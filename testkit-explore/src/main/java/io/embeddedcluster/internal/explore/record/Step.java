@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.record;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.world.Instance;
 import java.io.Serializable;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * @param nanos when the step has ended, as {@link System#nanoTime} has it
  */
 public record Step(
-        String kind,
+        StepName kind,
         String words,
         RequestRole role,
         String system,

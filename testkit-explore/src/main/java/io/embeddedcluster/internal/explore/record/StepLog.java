@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.record;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.moment.Moments;
@@ -22,8 +23,6 @@ import java.util.regex.Pattern;
  * <p>Threading: any thread.
  */
 public final class StepLog implements Moments.Listener, AutoCloseable {
-    /** The names of the {@link #staleWrites} begin with this word. */
-    public static final String STALE_WRITE = "stale-write";
 
     private static final int MOST_KINDS = 2_000;
     private static final int MOST_TIMES = 1_000;
@@ -50,22 +49,22 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         }
 
         /** {@return the name of the kind of the steps that have this form at a moment} */
-        public String kindOf(String moment) {
-            return this == EMPTY_ANSWER ? moment + " with an empty answer" : moment;
+        public StepName kindOf(StepName moment) {
+            return this == EMPTY_ANSWER ? moment.inVain() : moment;
         }
     }
 
     /**
      * The steps of one kind.
      *
-     * @param moment the name of the request, message or effect, without its client
+     * @param moment the name of the request, message or effect, whatever its answer is
      * @param system the first node of the cluster or link
      * @param isWork whether such a step shows that the application works, unlike a read or a commit
      * @param count the sum of {@link EdgeRequest#stepCount}
      * @param firstNanos the times of the first steps, as {@link System#nanoTime} has them
      */
     public record Kind(
-            String moment,
+            StepName moment,
             Form form,
             String system,
             RequestRole role,
@@ -76,7 +75,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
             long lastNanos)
             implements Serializable {
         /** {@return a name that no other kind has} */
-        public String name() {
+        public StepName name() {
             return form.kindOf(moment);
         }
 
@@ -102,7 +101,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     public record Effect(String instance, long nanos) implements Serializable {}
 
     private static final class Tally {
-        private final String moment;
+        private final StepName moment;
         private final Form form;
         private final Occurrence first;
         private final boolean isWork;
@@ -110,7 +109,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         private int count;
         private long lastNanos;
 
-        Tally(String moment, Form form, Occurrence first, boolean isWork) {
+        Tally(StepName moment, Form form, Occurrence first, boolean isWork) {
             this.moment = moment;
             this.form = form;
             this.first = first;
@@ -118,7 +117,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         }
     }
 
-    private final Map<String, Tally> tallies = new LinkedHashMap<>();
+    private final Map<StepName, Tally> tallies = new LinkedHashMap<>();
 
     /** The name of the instance or the id of the client behind each address; empty if the client has no name. */
     private final Map<String, Optional<String>> clients = new LinkedHashMap<>();
@@ -129,7 +128,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     /** For each instance, when it has last started. */
     private final Map<String, Long> startNanos = new LinkedHashMap<>();
 
-    private final Map<String, Long> refusedNanos = new LinkedHashMap<>();
+    private final Map<StepName, Long> refusedNanos = new LinkedHashMap<>();
     private final Arrivals arrivals = new Arrivals();
     private final List<Effect> effects = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
@@ -231,8 +230,8 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
         }
     }
 
-    private void add(String moment, Form form, Occurrence occurrence, boolean isWork) {
-        String name = form.kindOf(moment);
+    private void add(StepName moment, Form form, Occurrence occurrence, boolean isWork) {
+        StepName name = form.kindOf(moment);
         if (tallies.size() == MOST_KINDS && !tallies.containsKey(name)) {
             return;
         }
@@ -273,7 +272,7 @@ public final class StepLog implements Moments.Listener, AutoCloseable {
     }
 
     /** {@return the stories of the lost updates, under names that are equal in each run} */
-    public synchronized Map<String, String> staleWrites() {
+    public synchronized Map<FindingName, String> staleWrites() {
         return staleWrites.stories();
     }
 

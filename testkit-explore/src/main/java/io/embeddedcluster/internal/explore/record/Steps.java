@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.StepName;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -17,5 +18,5 @@ public record Steps(
         List<StepLog.Kind> kinds,
         List<StepLog.Effect> effects,
         Map<String, Long> startNanos,
-        @Nullable Map<String, Long> refusedNanos)
+        @Nullable Map<StepName, Long> refusedNanos)
         implements Serializable {}

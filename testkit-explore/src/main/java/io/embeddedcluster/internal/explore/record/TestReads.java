@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
-import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
@@ -54,8 +53,7 @@ public final class TestReads implements Moments.Listener {
     @Override
     public synchronized Optional<Verdict> at(Occurrence step) {
         boolean isBackground = step.stepNames().stream()
-                .allMatch(
-                        name -> usual.isBackground(name) || usual.isBackground(StepLog.Form.EMPTY_ANSWER.kindOf(name)));
+                .allMatch(name -> usual.isBackground(name) || usual.isBackground(name.inVain()));
         if (step.role().isWrite()) {
             hasTestWritten |= step.caller() == Caller.TEST && step.role() == RequestRole.WRITES;
             if (!isBackground && step.caller() != Caller.TEST) {
@@ -63,20 +61,15 @@ public final class TestReads implements Moments.Listener {
                 isAtRest = false;
             }
         } else if (step.isReceipt() ? step.caller().mayBeTest() : isRead(step) && step.caller() == Caller.TEST) {
-            step.subjects().forEach(subject -> add(names, nameOf(subject)));
+            step.subjects().forEach(subject -> add(names, subject.target()));
         } else if (isRead(step) && isAtRest && !isBackground) {
-            step.subjects().forEach(subject -> add(sinceRest, nameOf(subject)));
+            step.subjects().forEach(subject -> add(sinceRest, subject.target()));
         }
         return Optional.empty();
     }
 
     private static boolean isRead(Occurrence step) {
         return step.role() == RequestRole.READS;
-    }
-
-    /** A phrase, such as {@code from orders}, ends with its name. */
-    private static String nameOf(RequestSubject subject) {
-        return subject.kind().isEmpty() ? subject.name().replaceFirst(".* ", "") : subject.name();
     }
 
     private static void add(Set<String> some, String name) {

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
 import io.embeddedcluster.history.Finding;
-import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.util.Comparator;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param messages null if the record does not follow them
  */
 public record Traces(
-        Map<String, String> findings,
+        Map<FindingName, String> findings,
         List<String> facts,
         long givenUpCount,
         @Nullable List<MessageTrail> messages) implements Serializable {
@@ -32,7 +31,7 @@ public record Traces(
         Set<String> ofChecks = world.members().get(0).engine().effects().findings().stream()
                 .map(Finding::story)
                 .collect(Collectors.toSet());
-        Map<String, String> findings = firstOfEachKind(world.members().stream()
+        Map<FindingName, String> findings = firstOfEachKind(world.members().stream()
                 .flatMap(member -> world.timeline().findingsOf(member, true).stream())
                 .filter(finding -> finding.status() != Finding.Status.UNKNOWN && !ofChecks.contains(finding.story()))
                 .toList());
@@ -40,7 +39,8 @@ public record Traces(
         world.members()
                 .forEach(member -> member.data()
                         .scatteredKeys()
-                        .forEach((topic, story) -> findings.put("scattered-key " + Occurrence.general(topic), story)));
+                        .forEach((topic, story) ->
+                                findings.put(FindingName.of(FindingName.SCATTERED_KEY, topic), story)));
         return new Traces(
                 findings,
                 world.members().stream()
@@ -53,18 +53,22 @@ public record Traces(
     }
 
     /** A consumer can have handled the first lost message before the loss, so its story says if further messages are lost. */
-    static Map<String, String> firstOfEachKind(List<Finding> all) {
+    static Map<FindingName, String> firstOfEachKind(List<Finding> all) {
         return all.stream()
                 .sorted(Comparator.comparingLong(Finding::endMicros))
                 .collect(Collectors.groupingBy(
-                        finding -> finding.name() + " " + Occurrence.general(finding.subject()),
+                        Traces::nameOf,
                         LinkedHashMap::new,
                         Collectors.collectingAndThen(Collectors.toList(), Traces::firstStory)));
     }
 
+    private static FindingName nameOf(Finding finding) {
+        return FindingName.of(finding.name(), finding.subject());
+    }
+
     private static String firstStory(List<Finding> ofOneKind) {
         Finding first = ofOneKind.get(0);
-        return first.story() + (isLoss(first.name()) && ofOneKind.size() > 1 ? " (one of several losses)" : "");
+        return first.story() + (nameOf(first).isLoss() && ofOneKind.size() > 1 ? " (one of several losses)" : "");
     }
 
     /** {@return the messages that the record follows} */
@@ -74,10 +78,6 @@ public record Traces(
 
     /** {@return whether the history has lost an acknowledged write or message} */
     public boolean hasLoss() {
-        return findings.keySet().stream().anyMatch(Traces::isLoss);
-    }
-
-    private static boolean isLoss(String name) {
-        return name.startsWith("lost-");
+        return findings.keySet().stream().anyMatch(FindingName::isLoss);
     }
 }

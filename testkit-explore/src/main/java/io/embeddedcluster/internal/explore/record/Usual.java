@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.WorkKind;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Usual(
         List<Work> works,
-        @Nullable Set<String> background,
-        Set<String> findings,
+        @Nullable Set<WorkKind> background,
+        Set<FindingName> findings,
         long givenUpCount,
         List<State> states,
         Duration gap,
@@ -34,17 +35,17 @@ public record Usual(
         implements Serializable {
 
     /** {@return the kinds of work that a complete run has, in the order of their first steps} */
-    public Set<String> dueKinds() {
+    public Set<WorkKind> dueKinds() {
         return works.get(works.size() - 1).due().keySet();
     }
 
     /** {@return how often a kind of step has come in each run} */
-    public IntSummaryStatistics countsOf(String kind) {
+    public IntSummaryStatistics countsOf(WorkKind kind) {
         return works.stream().mapToInt(work -> work.count(kind)).summaryStatistics();
     }
 
     /** {@return whether an idle application adds to this kind of step, topic or queue} */
-    public boolean isBackground(String name) {
-        return background != null && background.contains(name);
+    public boolean isBackground(WorkKind kind) {
+        return background != null && background.contains(kind);
     }
 }

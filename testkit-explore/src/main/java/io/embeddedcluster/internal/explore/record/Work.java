@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.record;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -13,10 +14,10 @@ import java.util.stream.Stream;
 /**
  * Counts the steps of one run.
  *
- * @param counts by the name of their kind; also the messages of each topic and queue
+ * @param counts of the steps with each name, and of the messages of each topic and queue
  * @param due for each kind of write, delivery and effect, how many steps a complete run has at least; in the order of their first steps
  */
-public record Work(Map<String, Integer> counts, Map<String, Integer> due) implements Serializable {
+public record Work(Map<WorkKind, Integer> counts, Map<WorkKind, Integer> due) implements Serializable {
 
     /**
      * Batches and rollbacks change the number of some steps, so only the first of these steps is due. A warm application, or an application after an
@@ -37,14 +38,14 @@ public record Work(Map<String, Integer> counts, Map<String, Integer> due) implem
             }
         }
         counting.forEach(member -> world.messageCounts(member)
-                .forEach((name, messages) -> Stream.of(work.counts, work.due)
-                        .forEach(all ->
-                                all.merge(Occurrence.general(name), (int) messages.storedCount(), Integer::sum))));
+                .forEach((place, messages) -> Stream.of(work.counts, work.due)
+                        .forEach(all -> all.merge(
+                                place.renamed(Occurrence::general), (int) messages.storedCount(), Integer::sum))));
         return work;
     }
 
     /** {@return how often a kind of step has come} */
-    public int count(String kind) {
+    public int count(WorkKind kind) {
         return counts.getOrDefault(kind, 0);
     }
 }

@@ -298,7 +298,7 @@ final class FaultExecution implements Run.Execution {
     private RunReport report(RunRecord record, Evidence evidence, Evidence shown, String signature) {
         List<String> notes = Stream.concat(
                         deadThreads().stream().limit(1),
-                        shown.differences().stream().map(Difference::toString))
+                        shown.differences().stream().map(Difference::note))
                 .limit(faults.fired().isEmpty() ? 0 : MOST_NOTES)
                 .toList();
         boolean mayGetSecondFault =

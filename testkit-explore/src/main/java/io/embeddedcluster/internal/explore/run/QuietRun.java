@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.bridge.Trial;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.catalog.RunLimits;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.plan.Timing;
@@ -249,7 +250,7 @@ public final class QuietRun extends Run {
         Traces traces = Traces.of(world, log);
         Work atRest = Work.of(world, log);
         State state = StateReader.read(world, log);
-        Set<String> background = timing.affordsRest() ? background(world, log, atRest) : null;
+        Set<WorkKind> background = timing.affordsRest() ? background(world, log, atRest) : null;
         List<State> states = background == null ? List.of(state) : List.of(state, StateReader.read(world, log));
         // Only a test that waits can judge late work.
         Duration lateWork = background == null || lastWait.isEmpty()
@@ -307,7 +308,7 @@ public final class QuietRun extends Run {
     }
 
     /** {@return the steps, topics and queues that still grow while the application is idle; null if the clock does not jump} */
-    private @Nullable Set<String> background(JoinedWorld world, StepLog log, Work atRest) {
+    private @Nullable Set<WorkKind> background(JoinedWorld world, StepLog log, Work atRest) {
         CoarseClock clock = new CoarseClock(world.moments()::sinceProgress, world.moments()::sinceProgress);
         try (clock) {
             if (!Rest.idle(title.isEmpty() ? SHORT_IDLE : IDLE)) {

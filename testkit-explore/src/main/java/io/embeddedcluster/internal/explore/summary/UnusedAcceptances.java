@@ -40,7 +40,8 @@ public final class UnusedAcceptances {
     public static List<String> remarks(ExplorationSpec spec, Baselines baselines, List<Summary.Row> rows) {
         List<Case> possible = Stream.concat(baselines.moments().stream(), baselines.momentsOfSetUp().stream())
                 .flatMap(moment -> moment.faultTypes().stream()
-                        .map(fault -> new Case("first", List.of(new ArmedFault.Aim(moment.name(), 1, fault.name())))))
+                        .map(fault -> new Case(
+                                Case.Position.FIRST, List.of(new ArmedFault.Aim(moment.name(), 1, fault.name())))))
                 .toList();
         return new UnusedAcceptances(spec.accepted(), spec.test(), spec.shard(), possible, rows).remarks();
     }
@@ -98,7 +99,7 @@ public final class UnusedAcceptances {
 
     private List<Summary.Row> rowsOf(Line line) {
         return rows.stream()
-                .filter(row -> line.accepts(test, new Case(Case.OTHER, row.aims())))
+                .filter(row -> line.accepts(test, new Case(Case.Position.OTHER, row.aims())))
                 .toList();
     }
 }

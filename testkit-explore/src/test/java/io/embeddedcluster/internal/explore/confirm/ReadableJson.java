@@ -46,7 +46,9 @@ final class ReadableJson {
             array.forEach(element -> copy.add(copy(element, isTime, time)));
             return copy;
         }
-        return isTime ? new JsonPrimitive(time.applyAsLong(part.getAsLong())) : part;
+        return isTime && part.getAsJsonPrimitive().isNumber()
+                ? new JsonPrimitive(time.applyAsLong(part.getAsLong()))
+                : part;
     }
 
     private static String text(JsonElement part, String indent) {

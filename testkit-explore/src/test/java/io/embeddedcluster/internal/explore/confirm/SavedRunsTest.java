@@ -4,9 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonDeserializer;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.embeddedcluster.internal.catalog.Place;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
+import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
+import io.embeddedcluster.internal.explore.judge.GivenRun;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.record.RunRecord;
@@ -18,7 +27,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +46,17 @@ class SavedRunsTest {
     static final Gson GSON = new GsonBuilder()
             .registerTypeAdapter(Duration.class, (JsonDeserializer<Duration>)
                     (json, type, context) -> Duration.parse(json.getAsString()))
+            .registerTypeAdapter(WorkKind.class, (JsonDeserializer<WorkKind>) (json, type, context) ->
+                    context.deserialize(json, json.getAsJsonObject().has("api") ? StepName.class : Place.class))
+            .registerTypeAdapter(Difference.class, (JsonDeserializer<Difference>)
+                    (json, type, context) -> GivenRun.difference(Difference.Harm.valueOf(
+                            json.getAsJsonObject().get("harm").getAsString())))
             .create();
 
     private static final Path FOLDER = Path.of("src", "test", "resources", "saved-runs");
     private static final Path OF_CORPUS = Path.of("..", "testkit-examples", "target", "corpus");
-    private static final int VERSION = 1;
-    private static final int MOST_LINES = 200;
+    private static final int VERSION = 2;
+    private static final int MOST_LINES = 300;
 
     /** @param asShown null if the test has passed */
     private record Conclusions(
@@ -89,9 +105,9 @@ class SavedRunsTest {
             for (String line : Files.readAllLines(file)) {
                 SavedCase saved = GSON.fromJson(line, SavedCase.class);
                 Conclusions conclusions = Conclusions.of(saved.record());
-                assertThat(conclusions.evidence())
+                assertThat(withoutTexts(tree(conclusions.evidence())))
                         .as("the evidence that the run itself has had")
-                        .isEqualTo(saved.runs().first());
+                        .isEqualTo(withoutTexts(tree(saved.runs().first())));
                 String entry = file.getFileName().toString().replace(".jsonl", "");
                 String text =
                         ReadableJson.of(SavedCase.json(new SavedRun(VERSION, entry, conclusions, saved.record())));
@@ -118,12 +134,41 @@ class SavedRunsTest {
         return filesIn(FOLDER, ".json");
     }
 
+    /** {@return a record as its file has it} */
+    private static JsonElement tree(Record part) {
+        return JsonParser.parseString(ReadableJson.of(SavedCase.json(part)));
+    }
+
+    private static JsonElement withoutTexts(JsonElement part) {
+        if (part instanceof JsonObject object) {
+            object.keySet().removeAll(Set.of("words", "signature"));
+            object.asMap().values().forEach(SavedRunsTest::withoutTexts);
+        } else if (part instanceof JsonArray array) {
+            array.forEach(SavedRunsTest::withoutTexts);
+        }
+        return part;
+    }
+
+    private static void assertSameConclusions(Path file, UnaryOperator<JsonElement> view) throws IOException {
+        JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+        SavedRun saved = GSON.fromJson(json, SavedRun.class);
+
+        assertThat(saved.version()).isEqualTo(VERSION);
+        assertThat(view.apply(tree(Conclusions.of(saved.record()))))
+                .as(saved.entry())
+                .isEqualTo(view.apply(json.get("conclusions")));
+    }
+
+    /** No new wording may fail this test. */
     @ParameterizedTest
     @MethodSource("files")
     void recordKeepsItsConclusions(Path file) throws IOException {
-        SavedRun saved = GSON.fromJson(Files.readString(file), SavedRun.class);
+        assertSameConclusions(file, SavedRunsTest::withoutTexts);
+    }
 
-        assertThat(saved.version()).isEqualTo(VERSION);
-        assertThat(Conclusions.of(saved.record())).as(saved.entry()).isEqualTo(saved.conclusions());
+    @ParameterizedTest
+    @MethodSource("files")
+    void recordKeepsItsTexts(Path file) throws IOException {
+        assertSameConclusions(file, UnaryOperator.identity());
     }
 }

@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.explore.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.judge.Difference;
-import io.embeddedcluster.internal.explore.judge.Difference.Harm;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,27 +11,32 @@ import org.junit.jupiter.api.Test;
 class HeadlineTest {
 
     private static final Difference CHANGELOG =
-            new Difference(Harm.DOUBLED, "topic views-counts-changelog has \"home, 2\" twice");
-    private static final Difference MAIL = new Difference(Harm.DOUBLED, "queue mails has \"ann\" twice");
+            new Difference.Copies(Place.topic("views-counts-changelog"), "home, 2", 2, 1);
+    private static final Difference MAIL = new Difference.Copies(Place.queue("mails"), "ann", 2, 1);
     private static final Difference COUNT =
-            new Difference(Harm.WRONG, "key views has \"home, 3\", and \"home, 2\" without faults");
+            new Difference.OtherValue(new Place(Place.Kind.KEY, "views"), "home, 3", "home, 2");
 
     @Test
     void valueThatTheTestNamesComesFirst() {
         List<Difference> all = List.of(CHANGELOG, MAIL, COUNT);
 
-        assertThat(Headline.of(FindKind.DOUBLED, all, "expected {home=2} but was {home=3}", List.of()))
-                .isEqualTo(COUNT.words());
-        assertThat(Headline.of(FindKind.DOUBLED, all, "timed out", List.of())).isEqualTo(MAIL.words());
+        assertThat(Headline.of(FindKind.DOUBLED, all, "expected {home=2} but was {home=3}", List.of())
+                        .difference())
+                .contains(COUNT);
+        assertThat(Headline.of(FindKind.DOUBLED, all, "timed out", List.of()).difference())
+                .contains(MAIL);
     }
 
     @Test
     void failureOfTheTestIsNeverTheHarm() {
-        assertThat(Headline.of(FindKind.LOST, List.of(COUNT), "timed out", List.of("INCR")))
-                .isEqualTo(COUNT.words());
-        assertThat(Headline.of(FindKind.LOST, List.of(MAIL), "timed out", List.of("POST /payments")))
-                .contains("POST /payments came less often");
-        assertThat(Headline.of(FindKind.WRONG, List.of(), "timed out", List.of()))
+        assertThat(Headline.of(FindKind.LOST, List.of(COUNT), "timed out", List.of(Steps.name("INCR")))
+                        .difference())
+                .contains(COUNT);
+        assertThat(Headline.of(FindKind.LOST, List.of(MAIL), "timed out", List.of(Place.topic("payments")))
+                        .words())
+                .contains("topic payments came less often");
+        assertThat(Headline.of(FindKind.WRONG, List.of(), "timed out", List.of())
+                        .words())
                 .contains("data that the testkit cannot see");
     }
 

@@ -8,14 +8,16 @@ class OvertakingTest {
 
     @Test
     void lastingWritesBeforeTheLateRequestAreNamed() {
-        assertThat(Overtaking.story(Steps.of("b:INSERT", "b:COMMIT", "c:SEND", "a:COMMIT", "c:SET"), "COMMIT", "a"))
+        assertThat(Overtaking.story(
+                        Steps.of("b:INSERT", "b:COMMIT", "c:SEND", "a:COMMIT", "c:SET"), Steps.name("COMMIT"), "a"))
                 .hasValue("These writes came between the fault and the next COMMIT by a: COMMIT by b, then SEND by c");
     }
 
     @Test
     void requestThatCameFirstOrNeverWasNotOvertaken() {
-        assertThat(Overtaking.story(Steps.of("a:COMMIT", "b:COMMIT"), "COMMIT", "a"))
+        assertThat(Overtaking.story(Steps.of("a:COMMIT", "b:COMMIT"), Steps.name("COMMIT"), "a"))
                 .isEmpty();
-        assertThat(Overtaking.story(Steps.of("b:COMMIT"), "COMMIT", "a")).isEmpty();
+        assertThat(Overtaking.story(Steps.of("b:COMMIT"), Steps.name("COMMIT"), "a"))
+                .isEmpty();
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.explore.record.Step;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,15 @@ final class Steps {
                 .toList();
     }
 
+    static StepName name(String api) {
+        return new StepName(api, null);
+    }
+
     private static Step step(String name, long nanos) {
         String kind = name.substring(name.indexOf(':') + 1);
         boolean isOfDatabase = OF_DATABASE.contains(kind);
         return new Step(
-                kind,
+                name(kind),
                 kind,
                 ROLES.getOrDefault(kind, RequestRole.WRITES),
                 isOfDatabase ? "db" : "broker-1",

@@ -25,8 +25,8 @@ class StepsAroundFaultTest {
 
     @Test
     void requestCountsFromItsArrivalUnlessAFaultHasHeldIt() {
-        Step message = new Step("MESSAGE", "MESSAGE", RequestRole.DELIVERS, "", false, "", "", 3, 3);
-        Step ack = new Step("ACK", "ACK", RequestRole.CONFIRMS, "", false, "", "", 1, 4);
+        Step message = new Step(Steps.name("MESSAGE"), "MESSAGE", RequestRole.DELIVERS, "", false, "", "", 3, 3);
+        Step ack = new Step(Steps.name("ACK"), "ACK", RequestRole.CONFIRMS, "", false, "", "", 1, 4);
 
         assertThat(Step.inOrder(List.of(message, ack), List.of(5L))).containsExactly(ack, message);
         assertThat(Step.inOrder(List.of(message, ack), List.of(2L))).containsExactly(message, ack);
@@ -52,9 +52,10 @@ class StepsAroundFaultTest {
 
     @Test
     void markIsNamedOnlyIfItCameBeforeTheFault() {
-        assertThat(around(1, "SET", "SEND").markBeforeWork("SET"::equals))
+        assertThat(around(1, "SET", "SEND").markBeforeWork(Steps.name("SET")::equals))
                 .hasValue(
                         "Before the fault, shop had already made SET; after it, a write of this kind changed nothing");
-        assertThat(around(0, "SEND", "SET").markBeforeWork("SET"::equals)).isEmpty();
+        assertThat(around(0, "SEND", "SET").markBeforeWork(Steps.name("SET")::equals))
+                .isEmpty();
     }
 }

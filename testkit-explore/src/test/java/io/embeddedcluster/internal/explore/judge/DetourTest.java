@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.explore.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.record.State;
-import io.embeddedcluster.internal.explore.record.State.Kind;
-import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import io.embeddedcluster.internal.explore.record.Waits;
 import java.util.HashMap;
 import java.util.List;
@@ -23,14 +23,14 @@ class DetourTest {
     private static State state(String row, String... retried) {
         return new State(
                 Map.of(
-                        "topic doors", topic(EARLIER, LATER),
-                        "topic doors-retry", topic(retried),
-                        "table status", Place.stored(List.of(row))),
+                        Place.topic("doors"), topic(EARLIER, LATER),
+                        Place.topic("doors-retry"), topic(retried),
+                        GivenRun.table("status"), Contents.of(List.of(row))),
                 true);
     }
 
-    private static Place topic(String... messages) {
-        return new Place(Kind.MESSAGES, messages.length, List.of(messages), 0);
+    private static Contents topic(String... messages) {
+        return new Contents(messages.length, List.of(messages), 0, 0);
     }
 
     private Judgment judgment() {
@@ -49,7 +49,7 @@ class DetourTest {
 
         assertThat(judgment().isFind()).isTrue();
         assertThat(FindKind.of(run.conclusions().withoutUnaskedWork())).isEqualTo(FindKind.REORDERED);
-        assertThat(run.conclusions().detour()).hasValue("topic doors-retry");
+        assertThat(run.conclusions().detour()).hasValue(Place.topic("doors-retry"));
     }
 
     @Test
@@ -63,9 +63,9 @@ class DetourTest {
 
     @Test
     void queueThatOnlyDelaysTheEarlierMessageDoesNotExplainAnotherMovedMessage() {
-        Map<String, Place> places =
+        Map<Place, Contents> places =
                 new HashMap<>(state("d1, OPENED", "d2, opened").places());
-        places.put("queue delay", new Place(Kind.MESSAGES, 1, List.of(EARLIER), 0, 1));
+        places.put(Place.queue("delay"), new Contents(1, List.of(EARLIER), 0, 1));
         run.state = new State(places, true);
 
         assertThat(judgment()).isEqualTo(Judgment.DIVERTED);

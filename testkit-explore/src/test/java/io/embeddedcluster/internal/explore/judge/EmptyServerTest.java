@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.catalog.FaultType.Side;
 import io.embeddedcluster.internal.catalog.FaultType.Trait;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.explore.record.Steps;
 import io.embeddedcluster.internal.source.Caller;
@@ -17,9 +18,9 @@ import org.junit.jupiter.api.Test;
 /** The server is back at second 11, and the test has waited in vain. */
 class EmptyServerTest {
 
-    private static final String READ = "XREADGROUP of key jobs";
-    private static final String ADD = "XADD of key jobs";
-    private static final String LOOK_UP = "GET SCHEMA";
+    private static final StepName READ = GivenRun.step("XREADGROUP", "key", "jobs");
+    private static final StepName ADD = GivenRun.step("XADD", "key", "jobs");
+    private static final StepName LOOK_UP = GivenRun.step("GET SCHEMA");
 
     private final GivenRun run = new GivenRun();
 
@@ -28,7 +29,7 @@ class EmptyServerTest {
         run.hit = GivenRun.hit(run.hit.call(), run.hit.reply(), Trait.LOSES_DATA);
     }
 
-    private static StepLog.Kind last(String moment, RequestRole role, int second) {
+    private static StepLog.Kind last(StepName moment, RequestRole role, int second) {
         return new StepLog.Kind(
                 moment, StepLog.Form.REQUEST, "redis-1", role, true, false, 1, List.of(second(second)), second(second));
     }
@@ -56,7 +57,9 @@ class EmptyServerTest {
     void applicationThatCreatesItsGroupAgainIsNotBlamed() {
         run.refusedNanos = Map.of(READ, second(20));
 
-        assertThat(judge(last(READ, RequestRole.RECEIVES, 9), last("XGROUP of key jobs", RequestRole.WRITES, 21)))
+        assertThat(judge(
+                        last(READ, RequestRole.RECEIVES, 9),
+                        last(GivenRun.step("XGROUP", "key", "jobs"), RequestRole.WRITES, 21)))
                 .isEqualTo(Judgment.EXPECTED_LOSS);
     }
 
@@ -66,11 +69,17 @@ class EmptyServerTest {
 
         assertThat(isStuck(130, lastInVain(LOOK_UP, 60))).isFalse();
         assertThat(isStuck(20, lastInVain(LOOK_UP, 19))).isFalse();
-        assertThat(isStuck(130, lastInVain("GET of key settings", 100))).isFalse();
-        assertThat(isStuck(
-                        130, lastInVain(LOOK_UP, 129), last("OFFSET_COMMIT of group shop", RequestRole.CONFIRMS, 125)))
+        assertThat(isStuck(130, lastInVain(GivenRun.step("GET", "key", "settings"), 100)))
                 .isFalse();
-        assertThat(isStuck(130, lastInVain(LOOK_UP, 100), last("PRODUCE of topic parked", RequestRole.SENDS, 101)))
+        assertThat(isStuck(
+                        130,
+                        lastInVain(LOOK_UP, 129),
+                        last(GivenRun.step("OFFSET_COMMIT", "group", "shop"), RequestRole.CONFIRMS, 125)))
+                .isFalse();
+        assertThat(isStuck(
+                        130,
+                        lastInVain(LOOK_UP, 100),
+                        last(GivenRun.step("PRODUCE", "topic", "parked"), RequestRole.SENDS, 101)))
                 .isFalse();
     }
 
@@ -84,7 +93,7 @@ class EmptyServerTest {
                 .isPresent();
     }
 
-    private static StepLog.Kind lastInVain(String moment, int second) {
+    private static StepLog.Kind lastInVain(StepName moment, int second) {
         return new StepLog.Kind(
                 moment,
                 StepLog.Form.EMPTY_ANSWER,

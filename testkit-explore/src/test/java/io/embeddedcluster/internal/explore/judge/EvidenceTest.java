@@ -37,8 +37,6 @@ class EvidenceTest {
 
         assertThat(Evidence.of(run.passed()))
                 .isEqualTo(Evidence.passed(
-                        Faults.WERE_UNDONE,
-                        true,
-                        List.of(new Difference(Difference.Harm.LOST, "table parcels lacks \"hat\""))));
+                        Faults.WERE_UNDONE, true, List.of(new Difference.Copies(GivenRun.PARCELS, "hat", 0, 1))));
     }
 }

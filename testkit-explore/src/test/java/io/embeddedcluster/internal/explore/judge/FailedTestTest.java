@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.effect.CauseCheck;
 import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
+import io.embeddedcluster.internal.explore.record.FindingName;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.moment.Hit;
@@ -75,7 +76,8 @@ class FailedTestTest {
         run.origin = Origin.APPLICATION;
         assertThat(evidence().ending()).isEqualTo(Ending.CRASHED);
 
-        run.hit = hit(call("METADATA", RequestRole.STARTS, Side.BEFORE, Caller.APPLICATION), Hit.Reply.NONE);
+        run.hit = hit(
+                call(GivenRun.step("METADATA"), RequestRole.STARTS, Side.BEFORE, Caller.APPLICATION), Hit.Reply.NONE);
         assertThat(evidence().ending()).isEqualTo(Ending.GOT_ERROR);
     }
 
@@ -135,8 +137,11 @@ class FailedTestTest {
 
     @Test
     void onlyNewFindingsCount() {
-        run.traces =
-                new Traces(Map.of("usual-finding", "as always", "lost-write", "the hat is lost"), List.of(), 0, null);
+        run.traces = new Traces(
+                Map.of(FindingName.of("usual-finding"), "as always", FindingName.of("lost-write"), "the hat is lost"),
+                List.of(),
+                0,
+                null);
 
         assertThat(evidence().findings()).containsExactly("lost-write");
     }

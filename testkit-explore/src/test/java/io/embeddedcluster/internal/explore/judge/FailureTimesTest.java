@@ -75,7 +75,7 @@ class FailureTimesTest {
     void zombieActsAfterItsSuccessorWithoutANewStart() {
         run.hit = GivenRun.hit(
                 new SeenCall(
-                        List.of("EFFECT mails"),
+                        List.of(GivenRun.step("EFFECT mails")),
                         List.of(),
                         RequestRole.WRITES,
                         Side.BEFORE,

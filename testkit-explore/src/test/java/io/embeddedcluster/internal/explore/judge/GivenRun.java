@@ -2,11 +2,16 @@ package io.embeddedcluster.internal.explore.judge;
 
 import io.embeddedcluster.internal.catalog.FaultType.Side;
 import io.embeddedcluster.internal.catalog.FaultType.Trait;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
+import io.embeddedcluster.internal.edge.Phrase;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
+import io.embeddedcluster.internal.explore.record.FindingName;
 import io.embeddedcluster.internal.explore.record.OwnCalls;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.Sends;
@@ -22,11 +27,11 @@ import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.SeenCall;
 import io.embeddedcluster.internal.source.Caller;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +39,12 @@ import org.jspecify.annotations.Nullable;
  * Makes the record of a run. Without faults, the test sends two orders, and the application stores two rows. Unless a test changes it, this run does
  * the same, its fault comes at second 10 and ends at second 11, and the test fails at second 12.
  */
-final class GivenRun {
-    static final String ORDERS = "topic orders";
-    static final String SEND = "PRODUCE of topic orders";
-    static final String INSERT = "INSERT into parcels";
+public final class GivenRun {
+    static final Place ORDERS = Place.topic("orders");
+    static final Place PARCELS = table("parcels");
+    static final StepName SEND = step("PRODUCE", "topic", "orders");
+    static final StepName INSERT =
+            new StepName("INSERT", RequestSubject.phrase("into parcels", Phrase.about("parcels")));
 
     Hit hit = hit(
             call(INSERT, RequestRole.WRITES, Side.AFTER, Caller.APPLICATION),
@@ -75,14 +82,31 @@ final class GivenRun {
     List<StepLog.Kind> furtherSteps = List.of();
 
     @Nullable
-    Map<String, Long> refusedNanos;
+    Map<StepName, Long> refusedNanos;
+
+    static Place table(String name) {
+        return new Place(Place.Kind.TABLE, name);
+    }
+
+    static StepName step(String api, String kind, String name) {
+        return new StepName(api, new RequestSubject(kind, name));
+    }
+
+    static StepName step(String api) {
+        return new StepName(api, null);
+    }
+
+    /** {@return a difference of which only the harm counts} */
+    public static Difference difference(Difference.Harm harm) {
+        return new Difference.Count(harm, PARCELS, 0, 0);
+    }
 
     static long second(int number) {
         return Duration.ofSeconds(number).toNanos();
     }
 
     /** The test and the application each have one connection. */
-    static SeenCall call(String step, RequestRole role, Side side, Caller caller) {
+    static SeenCall call(StepName step, RequestRole role, Side side, Caller caller) {
         String client = caller.mayBeTest() ? "test" : "shop";
         return new SeenCall(
                 List.of(step),
@@ -112,15 +136,18 @@ final class GivenRun {
     }
 
     private static State state(List<String> rows) {
-        return new State(Map.of("table parcels", State.Place.stored(rows)), true);
+        return new State(Map.of(PARCELS, State.Contents.of(rows)), true);
     }
 
     Usual usual() {
-        Work work = new Work(Map.of(SEND, 2, ORDERS, 2, INSERT, 2), new TreeMap<>(Map.of(ORDERS, 2, INSERT, 2)));
+        Map<WorkKind, Integer> due = new LinkedHashMap<>();
+        due.put(INSERT, 2);
+        due.put(ORDERS, 2);
+        Work work = new Work(Map.of(SEND, 2, ORDERS, 2, INSERT, 2), due);
         return new Usual(
                 List.of(work, work),
                 Set.of(),
-                Set.of("usual-finding"),
+                Set.of(FindingName.of("usual-finding")),
                 0,
                 List.of(usualState),
                 Duration.ZERO,

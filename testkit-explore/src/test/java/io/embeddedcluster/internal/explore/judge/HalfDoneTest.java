@@ -2,11 +2,13 @@ package io.embeddedcluster.internal.explore.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.record.State;
-import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Waits;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,10 +29,13 @@ class HalfDoneTest {
 
     /** @param text as in {@code table orders=coat,hat; topic placed=hat} */
     private static State state(String text) {
-        Map<String, Place> places = new TreeMap<>();
+        Map<Place, Contents> places = new TreeMap<>();
         for (String place : text.isEmpty() ? List.<String>of() : List.of(text.split("; "))) {
             String[] parts = place.split("=", 2);
-            places.put(parts[0], Place.stored(List.of(parts[1].split(","))));
+            String[] name = parts[0].split(" ", 2);
+            places.put(
+                    new Place(Place.Kind.valueOf(name[0].toUpperCase(Locale.ROOT)), name[1]),
+                    Contents.of(List.of(parts[1].split(","))));
         }
         return new State(places, true);
     }
@@ -132,8 +137,8 @@ class HalfDoneTest {
 
     @Test
     void messageThatWaitsForItsConsumerExcludesAFind() {
-        Map<String, Place> places = new TreeMap<>(state("topic placed=hat").places());
-        places.put("topic placed", new Place(State.Kind.MESSAGES, 1, List.of("hat"), 1));
+        Map<Place, Contents> places = new TreeMap<>(state("topic placed=hat").places());
+        places.put(Place.topic("placed"), new Contents(1, List.of("hat"), 1, 0));
 
         assertThat(find(new State(places, true), calls("", FIRST), calls("", FIRST)))
                 .isEmpty();

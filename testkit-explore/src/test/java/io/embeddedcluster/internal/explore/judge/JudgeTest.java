@@ -59,7 +59,7 @@ class JudgeTest {
                 facts.contains("finding") ? List.of("lost-write") : List.of(),
                 Stream.of(Difference.Harm.values())
                         .filter(harm -> facts.contains(harm.name()))
-                        .map(harm -> new Difference(harm, ""))
+                        .map(GivenRun::difference)
                         .toList());
 
         assertThat(Judge.of(run, facts.contains("bears"))).isEqualTo(result);
@@ -78,7 +78,7 @@ class JudgeTest {
     @CsvSource({"FAILED_AT_REST, false, DOUBLED", "FAILED_AT_REST, true, STUCK", "WAIT_RAN_OUT, false, STUCK"})
     void unconfirmedDuplicateIsStuckOnlyIfWorkIsMissing(Evidence.Ending ending, boolean hasWorkLeft, FindKind kind) {
         List<Difference> both =
-                List.of(new Difference(Difference.Harm.DOUBLED, ""), new Difference(Difference.Harm.STUCK, ""));
+                List.of(GivenRun.difference(Difference.Harm.DOUBLED), GivenRun.difference(Difference.Harm.STUCK));
 
         assertThat(FindKind.of(new Evidence(
                         Evidence.Faults.WERE_UNDONE, ending, "", false, false, hasWorkLeft, List.of(), both)))

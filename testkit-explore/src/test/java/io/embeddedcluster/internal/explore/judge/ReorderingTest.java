@@ -2,12 +2,12 @@ package io.embeddedcluster.internal.explore.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.effect.MessageStory.Stage;
 import io.embeddedcluster.internal.explore.judge.Reordering.Cause;
 import io.embeddedcluster.internal.explore.record.MessageTrail;
 import io.embeddedcluster.internal.explore.record.State;
-import io.embeddedcluster.internal.explore.record.State.Kind;
-import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +23,10 @@ class ReorderingTest {
     private static State state(List<String> messages, List<String> rows) {
         return new State(
                 Map.of(
-                        "topic doors",
-                        new Place(Kind.MESSAGES, messages.size(), messages, 0),
-                        "table status",
-                        Place.stored(rows)),
+                        Place.topic("doors"),
+                        new Contents(messages.size(), messages, 0, 0),
+                        GivenRun.table("status"),
+                        Contents.of(rows)),
                 true);
     }
 
@@ -48,7 +48,7 @@ class ReorderingTest {
     void rowWithTheEarlierMessageNamesBothMessagesAndTheirKey() {
         Reordering pair = of(IN_ORDER, OLDER_ROWS).orElseThrow();
 
-        assertThat(pair.difference().words())
+        assertThat(pair.words())
                 .isEqualTo("table status got \"closed\" before \"opened\" for key d1, and after it without faults");
         assertThat(pair.cause()).isEqualTo(Cause.WORK);
     }

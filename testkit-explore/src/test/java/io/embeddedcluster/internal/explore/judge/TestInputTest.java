@@ -38,7 +38,7 @@ class TestInputTest {
     @ParameterizedTest
     @CsvSource({"TEST, true", "APPLICATION, false"})
     void commitIsTheTestsIfItsClientSendsOnlyInput(Caller caller, boolean isHit) {
-        assertThat(mayHaveHitTheTest(call("END_TXN", RequestRole.CONFIRMS, Side.AFTER, caller)))
+        assertThat(mayHaveHitTheTest(call(GivenRun.step("END_TXN"), RequestRole.CONFIRMS, Side.AFTER, caller)))
                 .isEqualTo(isHit);
     }
 
@@ -49,7 +49,7 @@ class TestInputTest {
                 "fail-over",
                 Set.of(Trait.LOSES_SILENTLY),
                 Hit.Reply.USUAL,
-                call("SET", RequestRole.WRITES, Side.AFTER, caller),
+                call(GivenRun.step("SET"), RequestRole.WRITES, Side.AFTER, caller),
                 "",
                 null,
                 0,

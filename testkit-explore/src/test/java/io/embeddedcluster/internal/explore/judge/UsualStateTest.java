@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.explore.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.record.State;
-import io.embeddedcluster.internal.explore.record.State.Kind;
-import io.embeddedcluster.internal.explore.record.State.Place;
+import io.embeddedcluster.internal.explore.record.State.Contents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,16 +18,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UsualStateTest {
 
     private static State table(String rows) {
-        return new State(Map.of("table t", Place.stored(List.of(rows.split(" ")))), true);
+        return new State(Map.of(GivenRun.table("t"), Contents.of(List.of(rows.split(" ")))), true);
     }
 
     private static State queue(String name, long count, long waitingCount) {
-        return new State(Map.of("queue " + name, new Place(Kind.MESSAGES, count, List.of(), waitingCount)), true);
+        return new State(Map.of(Place.queue(name), new Contents(count, List.of(), waitingCount, 0)), true);
     }
 
     private static String compare(State first, State second, State own) {
         return new UsualState(List.of(first, second))
-                .differences(own).stream().map(Difference::toString).collect(Collectors.joining("; "));
+                .differences(own).stream().map(Difference::note).collect(Collectors.joining("; "));
     }
 
     @ParameterizedTest
@@ -66,7 +66,7 @@ class UsualStateTest {
     void expiredMessageIsNotPutAside() {
         State none = new State(Map.of(), true);
         LongFunction<State> retries = expiredCount ->
-                new State(Map.of("queue retry", new Place(Kind.MESSAGES, 2, List.of(), 0, expiredCount)), true);
+                new State(Map.of(Place.queue("retry"), new Contents(2, List.of(), 0, expiredCount)), true);
 
         assertThat(compare(none, none, retries.apply(2))).isEmpty();
         assertThat(compare(none, none, retries.apply(1))).endsWith("(moved)");
@@ -96,7 +96,7 @@ class UsualStateTest {
 
     @Test
     void wrongCellIsShownBesideTheNearestUsualRow() {
-        Function<List<String>, State> table = rows -> new State(Map.of("table t", Place.stored(rows)), true);
+        Function<List<String>, State> table = rows -> new State(Map.of(GivenRun.table("t"), Contents.of(rows)), true);
 
         assertThat(compare(
                         table.apply(List.of("free, 0, a1-b1", "plan, 10, a2-b2")),
@@ -107,8 +107,8 @@ class UsualStateTest {
 
     @Test
     void bytesOfALongAreShownAsItsNumber() {
-        Function<String, State> count =
-                last -> new State(Map.of("topic t", Place.stored(List.of("home, " + "\0".repeat(7) + last))), true);
+        Function<String, State> count = last ->
+                new State(Map.of(Place.topic("t"), Contents.of(List.of("home, " + "\0".repeat(7) + last))), true);
 
         assertThat(compare(count.apply("\2"), count.apply("\2"), count.apply("\3")))
                 .isEqualTo("topic t has \"home, 3\", and \"home, 2\" without faults (wrong)");

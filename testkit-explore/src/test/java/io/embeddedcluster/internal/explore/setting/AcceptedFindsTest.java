@@ -34,7 +34,7 @@ class AcceptedFindsTest {
     }
 
     private static Case planned(String fault, String moment) {
-        return new Case("middle", List.of(new ArmedFault.Aim(moment, 2, fault)));
+        return new Case(Case.Position.MIDDLE, List.of(new ArmedFault.Aim(moment, 2, fault)));
     }
 
     @ParameterizedTest

@@ -32,7 +32,7 @@ class UnusedAcceptancesTest {
     private final LinesOfSeveralTests shared = new LinesOfSeveralTests();
 
     private static Case at(String fault) {
-        return new Case("middle", List.of(new ArmedFault.Aim("INCR", 2, fault)));
+        return new Case(Case.Position.MIDDLE, List.of(new ArmedFault.Aim("INCR", 2, fault)));
     }
 
     private static Summary.Row row(String fault, Result result) {

@@ -5,6 +5,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
@@ -86,7 +87,7 @@ final class JmsAdapter extends SystemAdapter {
     }
 
     @Override
-    public Map<String, MessageCounts> messageCounts() {
+    public Map<Place, MessageCounts> messageCounts() {
         return engine.messageCounts();
     }
 

@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
@@ -328,12 +329,14 @@ public final class JmsEngine extends LiveEngine {
     }
 
     /** {@return the counts of each durable queue, and for each topic the largest counts of its durable subscriptions; empty if no broker is active} */
-    public Map<String, MessageCounts> messageCounts() {
-        Map<String, MessageCounts> all = new TreeMap<>();
+    public Map<Place, MessageCounts> messageCounts() {
+        Map<Place, MessageCounts> all = new TreeMap<>();
         queuesNow().orElse(Map.of()).forEach((queue, counts) -> {
             if (counts.isDurable()) {
                 all.merge(
-                        (queue.subscription().isEmpty() ? "queue " : "topic ") + queue.destination(),
+                        new Place(
+                                queue.subscription().isEmpty() ? Place.Kind.QUEUE : Place.Kind.TOPIC,
+                                queue.destination()),
                         new MessageCounts(history.ledger.storedCount(queue), counts.messageCount()),
                         (one, other) -> new MessageCounts(
                                 Math.max(one.storedCount(), other.storedCount()),

@@ -3,6 +3,7 @@ package io.embeddedcluster.jms.internal.engine;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.MessageHistory;
 import io.embeddedcluster.jms.internal.check.MessageLedger;
@@ -64,7 +65,7 @@ final class JmsHistory extends MessageHistory {
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,

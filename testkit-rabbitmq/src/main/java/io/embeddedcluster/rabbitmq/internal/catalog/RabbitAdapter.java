@@ -4,6 +4,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.queue.Mishap;
@@ -67,7 +68,7 @@ final class RabbitAdapter extends SystemAdapter {
     }
 
     @Override
-    public Map<String, MessageCounts> messageCounts() {
+    public Map<Place, MessageCounts> messageCounts() {
         return engine.messageCounts();
     }
 

@@ -62,8 +62,8 @@ public final class RabbitTraffic extends SystemTraffic {
     }
 
     @Override
-    public boolean mayLeadTo(RequestSubject target, String queue) {
-        return target.kind().equals(Subjects.EXCHANGE) || super.mayLeadTo(target, queue);
+    public boolean isRouted(RequestSubject target) {
+        return target.kind().equals(Subjects.EXCHANGE);
     }
 
     /** A client acknowledges each delivery only once, while a message that it requeues can come for ever. */

@@ -4,6 +4,7 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.history.FindingTally;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.Mishap;
@@ -331,8 +332,8 @@ public final class MessageLedger implements MessageWatcher {
     }
 
     /** {@return the counts of each queue that has had a message, without exclusive queues and without queues that a node has named} */
-    public synchronized Map<String, MessageCounts> messageCounts() {
-        Map<String, MessageCounts> counts = new TreeMap<>();
+    public synchronized Map<Place, MessageCounts> messageCounts() {
+        Map<Place, MessageCounts> counts = new TreeMap<>();
         storedCounts.forEach((label, storedCount) -> {
             long waitingCount = books.values().stream()
                     .filter(book -> book.queue.name().label().equals(label))
@@ -340,7 +341,7 @@ public final class MessageLedger implements MessageWatcher {
                     .filter(entry -> entry.isStored)
                     .count();
             counts.put(
-                    "queue " + label,
+                    Place.queue(label),
                     new MessageCounts(storedCount, waitingCount, expiredCounts.getOrDefault(label, 0L)));
         });
         return counts;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.ReplicaState;
@@ -110,7 +111,7 @@ public abstract class RabbitEngine extends LiveEngine {
     }
 
     /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#messageCounts}} */
-    public Map<String, MessageCounts> messageCounts() {
+    public Map<Place, MessageCounts> messageCounts() {
         return Map.of();
     }
 

@@ -5,6 +5,7 @@ import static io.embeddedcluster.internal.application.UrlParts.encoded;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -90,7 +91,7 @@ final class RedisAdapter extends SystemAdapter {
     }
 
     @Override
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return operator.engine().values();
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.engine;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -62,7 +63,7 @@ final class LiveServers implements Servers {
     }
 
     /** {@return the values of the present masters; empty unless each slot has exactly one master} */
-    Optional<Map<String, List<String>>> values() {
+    Optional<Map<Place, List<String>>> values() {
         try {
             List<ServerView> masters =
                     views().stream().filter(ServerView::isMaster).toList();

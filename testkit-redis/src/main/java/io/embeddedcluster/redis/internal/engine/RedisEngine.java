@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.engine;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -240,7 +241,7 @@ public final class RedisEngine extends ServersEngine {
     }
 
     @Override
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return isClosed() ? Optional.empty() : servers.values();
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.engine;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
@@ -132,7 +133,7 @@ public abstract class ServersEngine extends LiveEngine {
     }
 
     /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#values}} */
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return Optional.of(Map.of());
     }
 }

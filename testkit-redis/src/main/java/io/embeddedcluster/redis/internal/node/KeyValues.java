@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.text.Secrets;
@@ -25,7 +26,7 @@ final class KeyValues {
     private KeyValues() {}
 
     static void collect(Keyspace keys, int database, StoredValues values) {
-        String suffix = database == 0 ? "" : " in database " + database;
+        String scope = database == 0 ? "" : Integer.toString(database);
         keys.setObeying(true); // otherwise a look-up deletes expired keys
         keys.keys().stream()
                 .takeWhile(any -> !values.hasTooManyPlaces())
@@ -33,7 +34,7 @@ final class KeyValues {
                 .forEach(key -> keys.find(key)
                         .filter(KeyValues::lasts)
                         .ifPresent(value -> values.add(
-                                "key " + RecordText.of(key.toBuffer()) + suffix,
+                                new Place(Place.Kind.KEY, scope, RecordText.of(key.toBuffer())),
                                 texts(value).map(each -> Secrets.labelled(text(key), each)))));
         keys.setObeying(false);
     }

@@ -2,6 +2,7 @@ package io.embeddedcluster.rocketmq.internal.catalog;
 
 import io.embeddedcluster.internal.catalog.Begun;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
 import io.embeddedcluster.rocketmq.internal.check.Lane;
@@ -75,11 +76,11 @@ record ConsumerGroups(RocketMqEngine engine) {
     }
 
     /** {@return as {@link io.embeddedcluster.internal.catalog.SystemAdapter#messageCounts}} */
-    Map<String, MessageCounts> messageCounts() {
+    Map<Place, MessageCounts> messageCounts() {
         return engine.askMasters(Backlog::ofTopics).orElse(List.of()).stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(
-                        backlog -> "topic " + backlog.topic(),
+                        backlog -> Place.topic(backlog.topic()),
                         TreeMap::new,
                         Collectors.collectingAndThen(Collectors.toList(), Backlog::sum)));
     }

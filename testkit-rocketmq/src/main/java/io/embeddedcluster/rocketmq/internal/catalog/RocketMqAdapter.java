@@ -5,6 +5,7 @@ import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.host.NodeName;
@@ -90,7 +91,7 @@ final class RocketMqAdapter extends SystemAdapter {
     }
 
     @Override
-    public Map<String, MessageCounts> messageCounts() {
+    public Map<Place, MessageCounts> messageCounts() {
         return groups.messageCounts();
     }
 
@@ -112,7 +113,7 @@ final class RocketMqAdapter extends SystemAdapter {
     public long givenUpCount() {
         return findings(MessageLedger.ABANDONED).count()
                 + messageCounts().entrySet().stream()
-                        .filter(topic -> topic.getKey().contains(SystemTopics.DEAD_LETTER_PREFIX))
+                        .filter(topic -> topic.getKey().name().contains(SystemTopics.DEAD_LETTER_PREFIX))
                         .mapToLong(topic -> topic.getValue().storedCount())
                         .sum();
     }

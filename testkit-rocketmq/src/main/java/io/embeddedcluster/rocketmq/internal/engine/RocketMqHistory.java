@@ -3,6 +3,7 @@ package io.embeddedcluster.rocketmq.internal.engine;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.MessageHistory;
 import io.embeddedcluster.internal.host.NodeName;
@@ -97,7 +98,7 @@ final class RocketMqHistory extends MessageHistory implements ClusterObserver {
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,

@@ -6,6 +6,7 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.NEEDS_NO_RECON
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -78,7 +79,7 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     @Override
-    public Optional<Map<String, List<String>>> values() {
+    public Optional<Map<Place, List<String>>> values() {
         return engine.database().isFresh() || !hasRealServer()
                 ? new TableValues(engine.database().login()).read()
                 : Optional.of(Map.of());

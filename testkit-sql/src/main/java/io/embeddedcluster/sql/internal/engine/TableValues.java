@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.engine;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StoredValues;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.journal.Log;
@@ -63,7 +64,7 @@ final class TableValues {
     }
 
     /** {@return the rows of each table; empty if a table is locked, or if the server does not answer} */
-    Optional<Map<String, List<String>>> read() {
+    Optional<Map<Place, List<String>>> read() {
         try (Connection connection = login.open(driverSettings());
                 Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, ANSWER_MILLIS);
@@ -122,9 +123,9 @@ final class TableValues {
     }
 
     /** H2 turns the names that the application writes into upper case. */
-    private String place(Table table) {
-        String name = table.isInCurrentSchema() ? table.name() : table.schema() + "." + table.name();
-        return "table " + (dialect == Dialect.H2 ? name.toLowerCase(Locale.ROOT) : name);
+    private Place place(Table table) {
+        Place place = new Place(Place.Kind.TABLE, table.isInCurrentSchema() ? "" : table.schema(), table.name());
+        return dialect == Dialect.H2 ? place.renamed(name -> name.toLowerCase(Locale.ROOT)) : place;
     }
 
     /** Without {@code ONLY}, PostgreSQL shows the rows of a partition in its parent too. */
@@ -142,7 +143,7 @@ final class TableValues {
                 for (Column column : columns) {
                     cells.add(Secrets.labelled(column.name(), column.text(row, cells.size() + 1)));
                 }
-                rows.add(String.join(", ", cells));
+                rows.add(RecordText.joined(cells.stream()));
             }
         }
         return rows;

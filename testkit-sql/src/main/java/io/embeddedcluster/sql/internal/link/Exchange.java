@@ -3,6 +3,7 @@ package io.embeddedcluster.sql.internal.link;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.Phrase;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
 import io.embeddedcluster.sql.internal.text.Verb;
@@ -160,7 +161,7 @@ public final class Exchange {
                 })
                 .release(
                         hasFailed || isRolledBack
-                                ? moment.failed(atEdge, hasFailed ? "with an error" : "as a rollback")
+                                ? moment.failed(atEdge, hasFailed ? Phrase.End.ERROR : Phrase.End.ROLLBACK)
                                 : hasActed ? atEdge : atEdge.inVain());
     }
 
@@ -169,7 +170,7 @@ public final class Exchange {
                 connection.peer(),
                 node.host.name().value(),
                 moment.statement().verb().name().toLowerCase(Locale.ROOT),
-                moment.object(),
+                moment.subject().name(),
                 detail,
                 outcome,
                 beginMicros,

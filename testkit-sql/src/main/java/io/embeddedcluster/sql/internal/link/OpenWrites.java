@@ -1,5 +1,7 @@
 package io.embeddedcluster.sql.internal.link;
 
+import io.embeddedcluster.internal.edge.Phrase;
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.SqlStatement.Trait;
 import io.embeddedcluster.sql.internal.text.Verb;
@@ -7,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The writes that wait for one COMMIT. A hidden write comes only in some transactions, so it stands in the name of the COMMIT only if nothing else does. */
@@ -62,15 +65,26 @@ final class OpenWrites {
     }
 
     /** A function such as {@code nextval} runs only in some transactions too. */
-    String words() {
+    RequestSubject subjectOfCommit() {
         Collection<SqlStatement> named = (plain.isEmpty() ? hidden : plain).values();
         boolean hasWrites = named.stream().anyMatch(each -> each.verb().writes());
-        Map<Verb, String> byVerb = new LinkedHashMap<>();
-        named.stream()
+        Collection<List<SqlStatement>> byVerb = named.stream()
                 .filter(each -> each.verb().writes() || !hasWrites)
-                .forEach(each ->
-                        byVerb.merge(each.verb(), each.words(), (earlier, own) -> earlier + ", " + each.target()));
-        return String.join(" and ", byVerb.values());
+                .collect(Collectors.groupingBy(SqlStatement::verb, LinkedHashMap::new, Collectors.toList()))
+                .values();
+        return RequestSubject.phrase(
+                byVerb.stream().map(OpenWrites::words).collect(Collectors.joining(" and ", "after ", "")),
+                Phrase.ofCommit(byVerb.stream()
+                        .flatMap(List::stream)
+                        .map(each -> new Phrase.Write(each.verb().name(), each.target()))
+                        .toList()));
+    }
+
+    private static String words(List<SqlStatement> ofOneVerb) {
+        return Stream.concat(
+                        Stream.of(ofOneVerb.get(0).words()),
+                        ofOneVerb.stream().skip(1).map(SqlStatement::target))
+                .collect(Collectors.joining(", "));
     }
 
     void clear() {

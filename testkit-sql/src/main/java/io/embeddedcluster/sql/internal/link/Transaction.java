@@ -1,5 +1,7 @@
 package io.embeddedcluster.sql.internal.link;
 
+import io.embeddedcluster.internal.edge.Phrase;
+import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import io.embeddedcluster.sql.internal.text.Verb;
 import io.embeddedcluster.sql.internal.wire.Request;
@@ -72,10 +74,11 @@ final class Transaction {
         for (SqlStatement statement : request.statements()) {
             Verb verb = statement.verb();
             if (verb == Verb.LOGIN) {
-                return new SqlMoment(statement, "to " + link, List.of(), 1, false);
+                return new SqlMoment(
+                        statement, RequestSubject.phrase("to " + link, Phrase.about(link)), List.of(), 1, false);
             }
             if (verb == Verb.COMMIT && !open.isEmpty()) {
-                return new SqlMoment(statement, "after " + open.words(), open.all(), open.count(), holdsLocks);
+                return new SqlMoment(statement, open.subjectOfCommit(), open.all(), open.count(), holdsLocks);
             }
             if (verb.writes() ? main == null || !main.verb().writes() : verb == Verb.SELECT && main == null) {
                 main = statement;
@@ -90,7 +93,7 @@ final class Transaction {
                 ? null
                 : new SqlMoment(
                         main,
-                        main.object(),
+                        SqlMoment.subjectOf(main),
                         commitsAtOnce
                                 ? open.all().stream()
                                         .filter(each -> each.verb().writes() || functions.contain(each))

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.effect.EffectQuery;
+import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.Engine;
@@ -154,7 +155,7 @@ public final class LinkHistory extends MessageHistory {
     }
 
     @Override
-    public List<Finding> check(
+    public EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
@@ -167,7 +168,8 @@ public final class LinkHistory extends MessageHistory {
                             + " (expected: a comparison with another list of effects)");
         }
         List<String> directions = sources.stream().flatMap(this::directions).toList();
-        List<Finding> findings = super.check(query, directions, naming, reported);
+        EffectResult result = super.check(query, directions, naming, reported);
+        List<Finding> findings = result.findings();
         boolean hasSeveralRoutes =
                 directions.stream().anyMatch(each -> Optional.empty().equals(routes.get(each)));
         return query.guarantee() == Guarantee.IN_ORDER_PER_KEY && hasSeveralRoutes && !findings.isEmpty()
@@ -175,7 +177,7 @@ public final class LinkHistory extends MessageHistory {
                         query,
                         findings.get(0).story()
                                 + "; but the messages have used several connections, and ZeroMQ keeps the order only within one")
-                : findings;
+                : result;
     }
 
     /** Without a recorded message, the name of the link stands for both directions. */
@@ -190,8 +192,8 @@ public final class LinkHistory extends MessageHistory {
         return routes.isEmpty() ? Stream.of(source(true), source(false)) : routes.keySet().stream();
     }
 
-    private static List<Finding> unknown(EffectQuery query, String story) {
-        return List.of(new Finding(
+    private static EffectResult unknown(EffectQuery query, String story) {
+        return EffectResult.unknown(new Finding(
                 "unmatched-effect",
                 Finding.Status.UNKNOWN,
                 story,

@@ -104,7 +104,7 @@ public final class Agenda {
     /** {@return false if a fault of this case has shown a bug at its moment} It would show the bug again at other calls, and in each pair. */
     public boolean canShowNews(Case next) {
         return next.aims().stream()
-                .map(aim -> new Case(Case.OTHER, List.of(aim)).withoutCall())
+                .map(aim -> new Case(Case.Position.OTHER, List.of(aim)).withoutCall())
                 .noneMatch(failed::contains);
     }
 

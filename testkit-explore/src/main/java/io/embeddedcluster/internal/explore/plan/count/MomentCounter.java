@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.explore.record.OwnCalls;
@@ -59,7 +60,13 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                             .map(Map.Entry::getKey)
                             .collect(Collectors.toSet())));
             return new MomentCounts.Moment(
-                    name, first.role(), new EnumMap<>(counts), options, inputCalls, unusualCalls);
+                    name,
+                    first.request().api(),
+                    first.role(),
+                    new EnumMap<>(counts),
+                    options,
+                    inputCalls,
+                    unusualCalls);
         }
     }
 
@@ -200,7 +207,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
      * @param background the kinds of steps that an idle application makes too
      * @param sinceNanos the beginning of this time, as {@link System#nanoTime} has it
      */
-    public synchronized Duration countLateWork(Set<String> background, long sinceNanos) {
+    public synchronized Duration countLateWork(Set<WorkKind> background, long sinceNanos) {
         List<Late> work = late.stream()
                 .filter(each -> !background.containsAll(each.occurrence().stepNames()))
                 .toList();
@@ -288,7 +295,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 first.subjects().stream().map(first::nameForAnyClient).toList(),
                 isOfApplication,
                 readers.have(first) || (first.role() != RequestRole.SENDS && moment.isInput()),
-                first.subjects().stream().anyMatch(subject -> subject.kind().isEmpty()));
+                first.subjects().stream().anyMatch(subject -> subject.phrase() != null));
     }
 
     /** Without servers, the other end of a client can be an instance that listens. And an instance calls a stub without its own ports. */

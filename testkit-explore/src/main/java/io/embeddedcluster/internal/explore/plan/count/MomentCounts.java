@@ -81,6 +81,7 @@ public record MomentCounts(
     /**
      * One moment.
      *
+     * @param api the name of its request, or {@link FaultType#EFFECT} or {@link FaultType#START}
      * @param counts how often each side came, at least
      * @param faultTypes what can happen at the moment
      * @param inputCalls for each side, the numbers of the test's {@link OwnCalls}
@@ -88,6 +89,7 @@ public record MomentCounts(
      */
     public record Moment(
             String name,
+            String api,
             RequestRole role,
             Map<FaultType.Side, Integer> counts,
             List<Option> faultTypes,
@@ -111,7 +113,7 @@ public record MomentCounts(
         /** {@return this moment with only some of its faults} */
         public Moment only(Predicate<Option> some) {
             return new Moment(
-                    name, role, counts, faultTypes.stream().filter(some).toList(), inputCalls, unusualCalls);
+                    name, api, role, counts, faultTypes.stream().filter(some).toList(), inputCalls, unusualCalls);
         }
 
         /** {@return whether all occurrences are input of the test} */
@@ -241,6 +243,12 @@ public record MomentCounts(
                 .ifPresent(other -> counts.replaceAll(
                         (side, count) -> Math.min(count, other.moment().counts().getOrDefault(side, count))));
         return new Moment(
-                moment.name(), moment.role(), counts, moment.faultTypes(), moment.inputCalls(), moment.unusualCalls());
+                moment.name(),
+                moment.api(),
+                moment.role(),
+                counts,
+                moment.faultTypes(),
+                moment.inputCalls(),
+                moment.unusualCalls());
     }
 }

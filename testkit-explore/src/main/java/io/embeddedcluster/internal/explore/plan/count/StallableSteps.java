@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
 import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.moment.CallingThreads;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.util.Collections;
@@ -17,7 +18,7 @@ final class StallableSteps {
     private static final String COMMIT = "COMMIT";
 
     private final Optional<CallingThreads> threads;
-    private final Set<String> steps = new HashSet<>();
+    private final Set<StepName> steps = new HashSet<>();
 
     StallableSteps(Optional<CallingThreads> threads) {
         this.threads = threads;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
+import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,7 @@ final class Successors {
 
     private final List<Occurrence> calls = new ArrayList<>();
     private final Map<String, Integer> lastCallOfClient = new HashMap<>();
-    private final Map<Integer, List<String>> nextSteps = new HashMap<>();
+    private final Map<Integer, List<StepName>> nextSteps = new HashMap<>();
 
     void add(Occurrence occurrence) {
         if (occurrence.isStep(occurrence.role()) && calls.size() < MOST_CALLS) {
@@ -30,7 +31,7 @@ final class Successors {
 
     /** {@return the numbers of the calls of a moment whose next step is not the next step of most calls} */
     Set<Integer> unusualCalls(String moment) {
-        List<List<String>> next = IntStream.range(0, calls.size())
+        List<List<StepName>> next = IntStream.range(0, calls.size())
                 .filter(index -> calls.get(index).isOf(moment))
                 .mapToObj(index -> nextSteps.getOrDefault(index, List.of()))
                 .toList();

@@ -69,12 +69,12 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
             member.data()
                     .values()
                     .ifPresentOrElse(
-                            places -> places.forEach((name, values) ->
-                                    state.put(name, values.stream().sorted().toList())),
+                            places -> places.forEach((place, values) -> state.put(
+                                    place.toString(), values.stream().sorted().toList())),
                             () -> state.put("the data of " + member.name(), new Object()));
-            member.data().messageCounts().forEach((name, counts) -> {
+            member.data().messageCounts().forEach((place, counts) -> {
                 if (counts.waitingCount() > 0) {
-                    state.put(name, counts.waitingCount());
+                    state.put(place.toString(), counts.waitingCount());
                 }
             });
         }

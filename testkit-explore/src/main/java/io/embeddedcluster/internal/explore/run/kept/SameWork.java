@@ -1,6 +1,8 @@
 package io.embeddedcluster.internal.explore.run.kept;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.catalog.StepName;
+import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
@@ -31,13 +33,16 @@ public final class SameWork {
         }
         Work kept = outcome.baseline().get().atRest();
         Usual usual = fresh.usual();
-        Stream<String> missingKinds = fresh.second().atRest().counts().keySet().stream()
+        Stream<WorkKind> missingKinds = fresh.second().atRest().counts().keySet().stream()
                 .filter(kind -> usual.countsOf(kind).getMin() > 0 && kept.count(kind) == 0);
         return Stream.concat(MissingWork.of(usual, kept.counts(), LongUnaryOperator.identity()).stream(), missingKinds)
-                .filter(kind ->
-                        !usual.isBackground(kind) && !OF_SEQUENCE.matcher(kind).find())
+                .filter(kind -> !usual.isBackground(kind) && !asksSequence(kind))
                 .findFirst()
                 .map(kind -> "the application does less work in a used context (" + kind + ")");
+    }
+
+    private static boolean asksSequence(WorkKind kind) {
+        return kind instanceof StepName step && step.targets().anyMatch(OF_SEQUENCE.asPredicate());
     }
 
     /** {@return whether the first fault of a case can come in a kept context} */

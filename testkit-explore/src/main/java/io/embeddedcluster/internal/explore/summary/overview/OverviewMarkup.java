@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,9 +25,6 @@ import java.util.stream.Stream;
 record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     private static final int MOST_CHARS = 600;
-
-    /** The labelled lines of a find that explain it. */
-    private static final Pattern CAUSE = Pattern.compile("(?m)^ {2}(Fault|Line|Then|Log|Cure) +(.*)");
 
     record Link(String text, String address) {}
 
@@ -96,9 +92,8 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 .map(address -> html(new Link(find.name(), address)))
                 .orElse(escaped(find.name()));
         String harm = FindText.harm(find.failure());
-        String cause = CAUSE.matcher(find.failure())
-                .results()
-                .map(fact -> "<br><b>" + fact.group(1) + "</b> " + escaped(fact.group(2)))
+        String cause = FindText.cause(find.failure())
+                .map(fact -> "<br><b>" + fact.label() + "</b> " + escaped(fact.text()))
                 .collect(Collectors.joining());
         return "<li><b>" + escaped(harm) + "</b><br>" + escaped(name(summary)) + ", after " + name + cause + "</li>";
     }

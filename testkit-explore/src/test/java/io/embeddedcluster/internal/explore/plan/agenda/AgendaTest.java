@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class AgendaTest {
 
     private static Case single(String fault, int key) {
-        return new Case("middle", List.of(new ArmedFault.Aim("SET of key " + key, 1, fault)));
+        return new Case(Case.Position.MIDDLE, List.of(new ArmedFault.Aim("SET of key " + key, 1, fault)));
     }
 
     private static Agenda agenda(List<Case> cases, List<Case> further) {
@@ -97,7 +97,8 @@ class AgendaTest {
     void eachMomentMeetsEachFaultBeforeAFurtherCall() {
         List<Case> plan = IntStream.range(0, 60)
                 .mapToObj(index -> new Case(
-                        Case.OTHER, List.of(new ArmedFault.Aim("SET of key " + index / 3, 1 + index % 3, "nack"))))
+                        Case.Position.OTHER,
+                        List.of(new ArmedFault.Aim("SET of key " + index / 3, 1 + index % 3, "nack"))))
                 .toList();
         Agenda agenda = agenda(plan, List.of());
 
@@ -141,7 +142,8 @@ class AgendaTest {
     void faultWithoutTargetGetsItsNextCallBeforeOtherFaultsGoDeeper() {
         List<Case> plan = IntStream.range(0, 4)
                 .mapToObj(index -> new Case(
-                        Case.OTHER, List.of(new ArmedFault.Aim("SET of key " + index % 2, 1 + index / 2, "nack"))))
+                        Case.Position.OTHER,
+                        List.of(new ArmedFault.Aim("SET of key " + index % 2, 1 + index / 2, "nack"))))
                 .toList();
         Agenda agenda = agenda(plan, List.of());
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierResultsTest {
 
     private static final List<Case> PLAN = IntStream.range(0, 40)
-            .mapToObj(index -> new Case("middle", List.of(new ArmedFault.Aim("SET", 1, "fault-" + index))))
+            .mapToObj(index -> new Case(Case.Position.MIDDLE, List.of(new ArmedFault.Aim("SET", 1, "fault-" + index))))
             .toList();
 
     @TempDir
