@@ -97,15 +97,15 @@ class QueueCheckTest {
     }
 
     @Test
-    void checkMayCompareNothingAfterAFaultAtAMoment(World world) {
+    void checkMustCompareSomethingAlsoAfterAFaultAtAMoment(World world) {
         Effects<String> accepted = world.effects("accepted");
         world.faults().at("RPUSH").inject("lose-request");
 
         assertThatThrownBy(() -> ask(client -> client.rpush("jobs", "coat")))
                 .isInstanceOf(JedisConnectionException.class);
 
-        assertThat(done.check().happenedOnceFor(accepted).isValid()).isTrue();
-        assertThat(world.check().isValid()).isTrue();
+        assertThatThrownBy(() -> done.check().happenedOnceFor(accepted)).hasMessageContaining("compared nothing");
+        assertThatThrownBy(world::check).hasMessageContaining("compared nothing");
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class ActiveFaults {
     private final UnfiredFaults unfired;
     private final List<CountDownLatch> actions = new CopyOnWriteArrayList<>();
     private volatile boolean needsLastCall;
-    private volatile boolean hasMetMoment;
+    private volatile boolean allowsEmptyChecks;
 
     /** Begins without faults. */
     public ActiveFaults(Engine engine) {
@@ -141,23 +141,22 @@ public final class ActiveFaults {
     public void noteAction(CountDownLatch end) {
         actions.removeIf(earlier -> earlier.getCount() == 0);
         actions.add(end);
-        hasMetMoment = true;
-    }
-
-    /** Forgets that a fault at a moment has fired, because its test has ended. */
-    public void forgetMoments() {
-        hasMetMoment = false;
     }
 
     /**
-     * Runs a check that the test has asked for. After a fault at a moment, the check may compare nothing: a correct application can
-     * refuse its only order. An exploration has seen in its runs without faults that the check compares something.
+     * Says whether the checks of the present test may compare nothing. This holds only after the fault of an exploration: a correct application
+     * can refuse its only order, and the runs without faults have shown that the checks compare something.
      */
+    public void allowEmptyChecks(boolean isAllowed) {
+        allowsEmptyChecks = isAllowed;
+    }
+
+    /** Runs a check that the test has asked for. */
     public CheckResult check(Supplier<CheckResult> check) {
         try {
             return check.get();
         } catch (NothingComparedException nothing) {
-            if (hasMetMoment) {
+            if (allowsEmptyChecks) {
                 return nothing.asResult();
             }
             throw nothing;

@@ -54,6 +54,7 @@ public final class ArmedFault implements Moments.Listener {
     private volatile boolean isArmed = true;
     private volatile boolean hadTarget = true;
     private volatile Runnable withoutTarget = () -> {};
+    private volatile Runnable whenFired = () -> {};
     private volatile boolean keepsEffects;
     private volatile boolean wasCutShort;
     private volatile OptionalLong recoveredNanos = OptionalLong.empty();
@@ -159,6 +160,12 @@ public final class ArmedFault implements Moments.Listener {
         withoutTarget = task;
     }
 
+    /** Runs a task when the moment has come, before the fault acts. The caller must not have armed the fault yet. */
+    public ArmedFault whenFired(Runnable task) {
+        whenFired = task;
+        return this;
+    }
+
     /** {@return whether the end of the test has ended the fault early} The fault must be closed. */
     public boolean wasCutShort() {
         return wasCutShort;
@@ -240,6 +247,7 @@ public final class ArmedFault implements Moments.Listener {
         Hit now = Hit.now(faultType, occurrence, aim.call(), moments, test);
 
         hit = now;
+        whenFired.run();
         moments.members().forEach(member -> member.active().noteAction(ended));
         occurrence.member().engine().record("fault-fired", now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.

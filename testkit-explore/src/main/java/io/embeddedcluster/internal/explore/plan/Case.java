@@ -53,7 +53,11 @@ public record Case(Position position, List<ArmedFault.Aim> aims, boolean isInSet
 
     /** {@return the faults, which are not armed yet} */
     public List<ArmedFault> prepareFaults(Moments moments) {
-        return aims.stream().map(aim -> new ArmedFault(moments, aim)).toList();
+        Runnable allowEmptyChecks =
+                () -> moments.members().forEach(member -> member.active().allowEmptyChecks(true));
+        return aims.stream()
+                .map(aim -> new ArmedFault(moments, aim).whenFired(allowEmptyChecks))
+                .toList();
     }
 
     /** {@return the moment of the first fault} */

@@ -64,7 +64,7 @@ public final class FaultCleanup {
             cluster.faults().active().stream()
                     .filter(fault -> !older.contains(fault))
                     .forEach(Fault::close);
-            ClusterParts.of(cluster).active().forgetMoments();
+            ClusterParts.of(cluster).active().allowEmptyChecks(false);
             Engine engine = ClusterParts.of(cluster).engine();
             forgetEarlierTests = keepsNodes ? engine::forgetEarlierFindings : engine::forgetEarlierTests;
             if (!keepsNodes) {
