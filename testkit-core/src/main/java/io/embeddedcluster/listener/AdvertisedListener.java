@@ -2,12 +2,15 @@ package io.embeddedcluster.listener;
 
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.Defects;
 import io.embeddedcluster.internal.host.live.TranslatedPort;
 import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,6 +32,9 @@ public final class AdvertisedListener implements AutoCloseable {
     private final String host;
     /** The key is the broker's node id. */
     private final Map<Integer, TranslatedPort> ports = new ConcurrentSkipListMap<>();
+
+    private final List<Throwable> problems = new CopyOnWriteArrayList<>();
+    private final Defects defects = new Defects(() -> problems);
 
     private AdvertisedListener(String host) {
         this.host = host;
@@ -65,7 +71,7 @@ public final class AdvertisedListener implements AutoCloseable {
     }
 
     private void openPort(Broker broker) {
-        ports.put(broker.id(), new TranslatedPort(broker.address(), () -> new AdvertisedConnection(addresses())));
+        ports.put(broker.id(), AdvertisedConnection.openPort(broker.address(), this::addresses, problems::add));
     }
 
     private AdvertisedAddresses addresses() {
@@ -86,9 +92,10 @@ public final class AdvertisedListener implements AutoCloseable {
         return ports.values().stream().map(port -> host + ":" + port.port()).collect(Collectors.joining(","));
     }
 
-    /** Closes the ports and their connections. */
+    /** Closes the ports and their connections. If a defect of the testkit has closed a connection, this method throws it. */
     @Override
     public void close() {
         ports.values().forEach(TranslatedPort::close);
+        defects.requireNoNew();
     }
 }

@@ -6,11 +6,14 @@ import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
+import io.embeddedcluster.internal.kafka.wire.WireFormatException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One connection of a client. It forwards requests unchanged and changes the responses. It remembers the API key and version of each
@@ -31,6 +34,20 @@ public final class AdvertisedConnection implements TranslatedPort.Translator {
     /** Creates a connection without requests. */
     public AdvertisedConnection(AdvertisedAddresses addresses) {
         this.addresses = addresses;
+    }
+
+    /**
+     * Opens a port in front of a broker. Malformed bytes only close their connection, because a client or a fault can cause them.
+     *
+     * @param defects gets each other exception
+     */
+    public static TranslatedPort openPort(
+            String broker, Supplier<AdvertisedAddresses> addresses, Consumer<Throwable> defects) {
+        return new TranslatedPort(broker, () -> new AdvertisedConnection(addresses.get()), problem -> {
+            if (!(problem instanceof WireFormatException)) {
+                defects.accept(problem);
+            }
+        });
     }
 
     @Override
@@ -65,10 +82,11 @@ public final class AdvertisedConnection implements TranslatedPort.Translator {
 
     /** Responses arrive in the order of the requests. Some requests have no response, such as a Produce with acks=0. */
     private Question questionOf(ResponseFrame response) {
-        Question question = unanswered.remove();
-        while (question.correlationId() != response.correlationId()) {
-            question = unanswered.remove();
+        for (Question question = unanswered.poll(); question != null; question = unanswered.poll()) {
+            if (question.correlationId() == response.correlationId()) {
+                return question;
+            }
         }
-        return question;
+        throw new WireFormatException(0, "ResponseHeader.correlationId", "no request has " + response.correlationId());
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.host.live.TranslatedPort;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
@@ -20,9 +21,15 @@ import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ShareAcknowledgeResponse;
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Responses whose addresses a client rarely uses. The test creates them itself, because no client can be forced to use them. */
@@ -71,6 +78,39 @@ class AdvertisedConnectionTest {
                         .nodeEndpoints())
                 .singleElement()
                 .hasToString("NodeEndpoint(nodeId=1, host=docker, port=4001, rack=null)");
+    }
+
+    @Test
+    void defectClosesTheConnectionAndIsReportedButMalformedBytesAreNot() throws IOException {
+        List<Throwable> defects = new CopyOnWriteArrayList<>();
+        RuntimeException defect = new IllegalStateException("planted");
+        try (ServerSocket broker = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + broker.getLocalPort();
+
+            sendNegativeLength(AdvertisedConnection.openPort(
+                    address, () -> new AdvertisedAddresses("docker", Map.of()), defects::add));
+            assertThat(defects).isEmpty();
+
+            sendNegativeLength(AdvertisedConnection.openPort(
+                    address,
+                    () -> {
+                        throw defect;
+                    },
+                    defects::add));
+            assertThat(defects).containsExactly(defect);
+        }
+    }
+
+    /** Returns when the port has closed the connection. */
+    private static void sendNegativeLength(TranslatedPort port) throws IOException {
+        try (port;
+                Socket client = new Socket(InetAddress.getLoopbackAddress(), port.port())) {
+            client.setSoTimeout(60_000);
+            client.getOutputStream().write(new byte[] {-1, -1, -1, -1});
+            assertThat(client.getInputStream().read()).isEqualTo(-1);
+        } catch (SocketException isReset) {
+            // The port has closed the connection before it has read the bytes.
+        }
     }
 
     @Test

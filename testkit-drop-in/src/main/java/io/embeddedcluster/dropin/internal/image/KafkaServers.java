@@ -125,8 +125,8 @@ final class KafkaServers implements Servers {
                 AdvertisedAddresses addresses = group.behindProxy(name, id, advertised);
                 translated.computeIfAbsent(
                         port,
-                        same -> new TranslatedPort(
-                                group.address(setup.protocol(name), id), () -> new AdvertisedConnection(addresses)));
+                        same -> AdvertisedConnection.openPort(
+                                group.address(setup.protocol(name), id), () -> addresses, Served::keepDefect));
             }
         });
     }

@@ -108,7 +108,7 @@ public final class Served {
     }
 
     /** Keeps a defect of a port for {@link #requireNoDefect}. */
-    static void keepDefect(Throwable problem) {
+    public static void keepDefect(Throwable problem) {
         DEFECTS.add(new DefectException("a port of a container has failed: " + problem, problem));
     }
 

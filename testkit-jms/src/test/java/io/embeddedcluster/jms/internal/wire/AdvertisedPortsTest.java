@@ -30,10 +30,13 @@ class AdvertisedPortsTest {
     private final TranslatedPort second = door(cluster.brokers().get(1));
 
     private TranslatedPort door(ClusterNode node) {
-        TranslatedPort door = new TranslatedPort(node.address(), () -> {
-            visited.add(node);
-            return new AdvertisedPorts(ports);
-        });
+        TranslatedPort door = new TranslatedPort(
+                node.address(),
+                () -> {
+                    visited.add(node);
+                    return new AdvertisedPorts(ports);
+                },
+                Throwable::printStackTrace);
         ports.put(node.address().substring(node.address().lastIndexOf(':') + 1), String.valueOf(door.port()));
         return door;
     }

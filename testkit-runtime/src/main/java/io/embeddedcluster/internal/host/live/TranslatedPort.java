@@ -9,10 +9,12 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -28,6 +30,7 @@ public final class TranslatedPort implements AutoCloseable {
     private final ChannelGroup sockets = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final InetSocketAddress upstream;
     private final Supplier<? extends Translator> translators;
+    private final Consumer<Throwable> problems;
     private final int port;
 
     /** Changes the data of one connection. If it throws, the connection is closed. */
@@ -45,9 +48,11 @@ public final class TranslatedPort implements AutoCloseable {
      *
      * @param upstream the address to connect to, as {@code host:port}
      * @param translators creates one translator for each connection
+     * @param problems gets each exception of a translator, after which the connection closes
      * @throws UncheckedIOException if no port can be opened
      */
-    public TranslatedPort(String upstream, Supplier<? extends Translator> translators) {
+    public TranslatedPort(String upstream, Supplier<? extends Translator> translators, Consumer<Throwable> problems) {
+        this.problems = problems;
         this.upstream = HostPort.parse(upstream).resolve();
         this.translators = translators;
         try {
@@ -80,9 +85,16 @@ public final class TranslatedPort implements AutoCloseable {
     }
 
     private void join(Channel client, Channel server) {
-        Translator translator = translators.get();
-        client.pipeline().addLast(new End(server, translator::fromClient));
-        server.pipeline().addLast(new End(client, translator::fromUpstream));
+        try {
+            Translator translator = translators.get();
+            client.pipeline().addLast(new End(server, translator::fromClient));
+            server.pipeline().addLast(new End(client, translator::fromUpstream));
+        } catch (RuntimeException | Error problem) {
+            problems.accept(problem);
+            client.close();
+            server.close();
+            return;
+        }
         client.config().setAutoRead(true);
         server.config().setAutoRead(true);
     }
@@ -95,7 +107,7 @@ public final class TranslatedPort implements AutoCloseable {
     }
 
     /** One of the two sockets of a connection. It stops reading while the other socket cannot send. */
-    private static final class End extends ChannelInboundHandlerAdapter {
+    private final class End extends ChannelInboundHandlerAdapter {
 
         private final Channel other;
         private final Function<ByteBuffer, List<ByteBuffer>> translation;
@@ -126,6 +138,9 @@ public final class TranslatedPort implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            if (!(cause instanceof IOException)) {
+                problems.accept(cause);
+            }
             context.close();
         }
     }
