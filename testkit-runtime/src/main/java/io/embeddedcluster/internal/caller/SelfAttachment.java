@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.caller;
 
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.process.Janitor;
 import io.embeddedcluster.internal.jvm.ChildJvm;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Loads the agent into this JVM, which explores without workers or stalls a thread. Here the agent only shows calls, and leaves the clock as it is. A JVM may not
@@ -66,7 +66,7 @@ public final class SelfAttachment {
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(WITHOUT_ATTACH)) {
             throw new IOException("the JVM has the option " + WITHOUT_ATTACH);
         }
-        Path folder = Files.createTempDirectory("embedded-cluster-agent-");
+        Path folder = Janitor.newFolder("agent-");
         Path agent = ChildJvm.agentIn(folder);
         // The hooks in the JDK find only classes of the boot class path.
         Path starter = ChildJvm.jarOfManifest(
@@ -79,7 +79,6 @@ public final class SelfAttachment {
                         "Can-Retransform-Classes",
                         "true"));
         Path output = folder.resolve("output.txt");
-        Stream.of(folder, agent, starter, output).forEach(path -> path.toFile().deleteOnExit());
         Process child = ChildJvm.builder(List.of(
                         "-XX:+IgnoreUnrecognizedVMOptions",
                         "-XX:TieredStopAtLevel=1",

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class Janitor {
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", ProcessFamily.VARIABLE);
 
     private static final int START_SECONDS = 120;
+    private static final AtomicInteger FOLDER_COUNT = new AtomicInteger();
 
     private static @Nullable Janitor shared;
 
@@ -96,9 +98,10 @@ public final class Janitor {
         return shared.root;
     }
 
-    /** {@return a new folder that ends at the latest with this JVM} */
+    /** {@return a new folder that only this user can read, and that ends at the latest with this JVM} Its name is short, because Windows limits paths. */
     public static Path newFolder(String prefix) throws IOException {
-        return Files.createTempDirectory(root(), prefix);
+        Path folder = Files.createTempDirectory(root(), prefix);
+        return Files.move(folder, folder.resolveSibling(prefix + FOLDER_COUNT.incrementAndGet()));
     }
 
     /** {@return a new file with orders for the end of this JVM; {@link CleanupMain} knows the endings} */

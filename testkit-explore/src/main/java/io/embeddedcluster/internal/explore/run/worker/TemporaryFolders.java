@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Gives each run of a worker an empty {@code java.io.tmpdir}. The runs of one application context share it. Threading: the thread that takes the orders. */
 public final class TemporaryFolders {
 
-    /** The system property that names the folder of all workers. The test's JVM deletes this folder at its end. */
+    /** The system property that names the folder of all workers. This folder ends with the test's JVM. */
     static final String PARENT = TemporaryFolders.class.getName();
 
     /** The stores of Kafka Streams are large. Other files can belong to a static field, so they stay. */

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore.run.worker;
 
+import io.embeddedcluster.internal.engine.process.Janitor;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,7 +64,7 @@ public final class WorkerPool {
     private WorkerJvm start(WorkerCommand command) throws WorkerLostException {
         try {
             if (!folders.containsKey(command)) {
-                folders.put(command, Files.createTempDirectory("embedded-cluster-workers-"));
+                folders.put(command, Janitor.newFolder("workers-"));
             }
             return new WorkerJvm(
                     command,
@@ -98,6 +98,5 @@ public final class WorkerPool {
     private synchronized void endAll() {
         idle.addAll(taken);
         end(idle);
-        folders.values().forEach(folder -> TemporaryFolders.delete(folder.toFile()));
     }
 }

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.run.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.embeddedcluster.internal.engine.Polling;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,7 @@ class WorkerJvmTest {
 
     @Test
     @Tag("slow")
-    void workerEndsWhenItsBuildIsKilled(@TempDir Path temporary) throws Exception {
+    void workerAndItsFolderEndWhenItsBuildIsKilled(@TempDir Path temporary) throws Exception {
         Process build = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Djava.io.tmpdir=" + temporary,
@@ -101,6 +102,11 @@ class WorkerJvmTest {
             build.destroyForcibly();
 
             assertThat(worker.onExit()).succeedsWithin(LIMIT);
+            assertThat(Polling.await(
+                            "the folder is empty",
+                            LIMIT,
+                            () -> temporary.toFile().list().length == 0))
+                    .isTrue();
         } finally {
             build.destroyForcibly();
         }
