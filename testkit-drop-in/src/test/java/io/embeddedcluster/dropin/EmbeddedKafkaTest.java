@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.embeddedcluster.Cluster;
 import java.io.IOException;
@@ -144,6 +145,22 @@ class EmbeddedKafkaTest {
 
     @EmbeddedKafka(brokerProperties = "num.partitons=3")
     static class MisspelledTestCase {
+        @Test
+        void test() {}
+    }
+
+    @Test
+    void configOfALaterReleaseIsRefused() {
+        assumeTrue(SpringBootVersion.getVersion().startsWith("3."), "the class path has Kafka 4");
+
+        assertThat(Build.of(LaterConfigTestCase.class, Map.of()).failures)
+                .singleElement()
+                .asString()
+                .contains("because Kafka 3.", "dropIn.ignore=version");
+    }
+
+    @EmbeddedKafka(brokerProperties = "transaction.version=2")
+    static class LaterConfigTestCase {
         @Test
         void test() {}
     }

@@ -39,8 +39,7 @@ record Releases(String product, Collection<String> names) {
                 wanted.isEmpty() || ofMajor.stream().anyMatch(each -> ImageName.covers(number, each)),
                 "an image of " + product + " " + String.join(", ", names));
         NavigableSet<Integer> near = ofMajor.isEmpty() ? all : ofMajor;
-        int closest = Optional.ofNullable(near.floor(number)).orElse(near.first());
-        return closest / 100 + "." + closest % 100;
+        return KafkaReleases.name(Optional.ofNullable(near.floor(number)).orElse(near.first()));
     }
 
     /** Refuses an image for which the testkit has only another release, unless the user accepts this. */

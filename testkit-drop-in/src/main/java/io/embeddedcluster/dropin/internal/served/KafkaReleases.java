@@ -1,17 +1,7 @@
 package io.embeddedcluster.dropin.internal.served;
 
-import io.embeddedcluster.internal.kafka.config.KafkaRelease;
-import java.util.List;
-import java.util.NavigableSet;
-import java.util.Objects;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-
 /** The releases that the brokers can look like. The number 308 stands for Kafka 3.8. */
 public final class KafkaReleases {
-
-    private static final NavigableSet<Integer> ALL =
-            KafkaRelease.names().stream().map(KafkaReleases::number).collect(Collectors.toCollection(TreeSet::new));
 
     private KafkaReleases() {}
 
@@ -26,10 +16,8 @@ public final class KafkaReleases {
         return platform == 602 || platform == 699 ? 208 : platform - 400;
     }
 
-    /** {@return the newest release that is not newer than a wanted release, or else the oldest release; and then all later releases} */
-    public static List<String> from(int wanted) {
-        return ALL.tailSet(Objects.requireNonNullElse(ALL.floor(wanted), ALL.first())).stream()
-                .map(release -> release / 100 + "." + release % 100)
-                .toList();
+    /** {@return the name of a release, such as {@code 3.8}} */
+    public static String name(int release) {
+        return release / 100 + "." + release % 100;
     }
 }

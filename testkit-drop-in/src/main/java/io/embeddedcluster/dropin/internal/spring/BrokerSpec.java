@@ -100,7 +100,7 @@ record BrokerSpec(EmbeddedKafka annotation, UnaryOperator<String> placeholders) 
                 });
         int count = annotation.count() == 1 ? Settings.brokersForOne() : annotation.count();
         ClusterBuilder builder = setup.builder(annotation.count(), count).firstBrokerId(0);
-        ProjectKafka.release(setup).ifPresent(builder::kafkaVersion);
+        ProjectKafka.applyTo(builder, setup);
         topics().stream()
                 .distinct()
                 .forEach(topic -> builder.topic(TopicSpec.of(topic, annotation.partitions(), count)));

@@ -1,7 +1,9 @@
 package io.embeddedcluster.dropin.internal.spring;
 
+import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.dropin.internal.served.KafkaReleases;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
+import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
@@ -14,24 +16,35 @@ import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /** The Kafka of the class path, whose broker Spring would start. */
 final class ProjectKafka {
-    /** A test can switch on the previews of this release at run time, which our brokers of the next release have from their start. */
-    private static final int WITH_PREVIEWS = 401;
+    /** A test can switch on this preview of Kafka 4.1 at run time, but our brokers read their features only at their start. */
+    private static final String SHARE_GROUPS = "share.version";
 
     private ProjectKafka() {}
 
-    /** {@return the closest release that has all configs of the test; empty for the default of the engine} */
-    static Optional<String> release(KafkaSetup setup) {
-        if (Settings.ignores(Settings.VERSION) || !Engines.defaultName(Map.of()).equals(Engines.EMBEDDED)) {
-            return Optional.empty();
+    /**
+     * Lets the brokers look like the release of the class path, unless the user has chosen the default of the engine.
+     *
+     * @throws RefusedPartException if the testkit lacks this release, or if the release lacks a config of the test
+     */
+    static void applyTo(ClusterBuilder builder, KafkaSetup setup) {
+        if (!Settings.ignores(Settings.VERSION) && Engines.defaultName(Map.of()).equals(Engines.EMBEDDED)) {
+            version()
+                    .ifPresent(version ->
+                            RefusedPartException.attempt(Settings.VERSION, () -> apply(version, builder, setup)));
         }
-        return version()
-                .map(text -> text.matches(".*-(ccs|ce)")
-                        ? KafkaReleases.inConfluent(KafkaReleases.number(text))
-                        : KafkaReleases.number(text))
-                .stream()
-                .flatMap(wanted -> KafkaReleases.from(wanted == WITH_PREVIEWS ? wanted + 1 : wanted).stream())
-                .filter(name -> takes(KafkaRelease.named(name), setup))
-                .findFirst();
+    }
+
+    private static void apply(String version, ClusterBuilder builder, KafkaSetup setup) {
+        int number = KafkaReleases.number(version);
+        String name = KafkaReleases.name(version.matches(".*-(ccs|ce)") ? KafkaReleases.inConfluent(number) : number);
+        KafkaRelease release = KafkaRelease.named(name);
+        Map<String, String> configs = setup.activeConfigs();
+        configs.keySet().removeIf(config -> BrokerConfig.definition(config).isEmpty());
+        release.check(BrokerConfig.of(release.configure(configs)));
+        builder.kafkaVersion(name);
+        if (name.equals("4.1") && !configs.containsKey(SHARE_GROUPS)) {
+            builder.brokerConfig(SHARE_GROUPS, "1");
+        }
     }
 
     private static Optional<String> version() {
@@ -41,17 +54,6 @@ final class ProjectKafka {
                     .filter(text -> text.matches("\\d{1,2}\\.\\d{1,2}\\b.*"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static boolean takes(KafkaRelease release, KafkaSetup setup) {
-        Map<String, String> configs = setup.activeConfigs();
-        configs.keySet().removeIf(name -> BrokerConfig.definition(name).isEmpty());
-        try {
-            release.check(BrokerConfig.of(release.configure(configs)));
-            return true;
-        } catch (IllegalArgumentException lacksConfig) {
-            return false;
         }
     }
 }
