@@ -76,6 +76,15 @@ class ReleasesTest {
     }
 
     @Test
+    void redisDoesNotStartWithAConfigOfALaterRelease() {
+        WithoutDocker.assume();
+        try (GenericContainer<?> redis = new GenericContainer<>("redis:6.2")) {
+            assertThatThrownBy(redis.withCommand("redis-server --busy-reply-threshold 100")::start)
+                    .hasStackTraceContaining("busy-reply-threshold (expected: a config of Redis 6.2)");
+        }
+    }
+
+    @Test
     void lineAcceptsTheClosestReleaseOfOneImage() throws Throwable {
         WithoutDocker.assume();
         with("embeddedcluster.dropIn.ignore=version:rabbitmq", () -> {

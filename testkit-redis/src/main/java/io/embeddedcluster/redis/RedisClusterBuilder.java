@@ -146,7 +146,8 @@ public final class RedisClusterBuilder {
     }
 
     /**
-     * Lets the servers look like another release than Redis 7.4. They name its version, and refuse the commands and options of later releases.
+     * Lets the servers look like another release than Redis 7.4. They name its version, refuse the commands and options of later releases, and leave
+     * out their configs and their fields of replies.
      * No server has a command that is newer than Redis 7.4. {@link #start()} refuses this setting beside real servers, sentinels or users.
      *
      * @param version of Redis from 5.0 on, as in {@code 6.2}, or of Valkey, as in {@code valkey-8.1}

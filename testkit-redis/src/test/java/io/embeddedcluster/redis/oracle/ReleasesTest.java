@@ -9,6 +9,7 @@ import io.embeddedcluster.redis.internal.command.RedisRelease;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,8 @@ class ReleasesTest {
             5.0, XRANGE log - + COUNT 1
             5.0, XREAD COUNT 1 STREAMS log 0
             5.0, CONFIG SET maxmemory 0
+            5.0, CONFIG SET lua-time-limit 5000
+            6.0, EVAL redis.setresp(2) 0
             6.0, HELLO 2
             6.0, ACL WHOAMI
             6.0, SET cart coat KEEPTTL
@@ -55,6 +58,9 @@ class ReleasesTest {
             7.0, XADD other 7-* item coat
             7.0, CONFIG GET maxmemory save
             7.0, PUBSUB SHARDCHANNELS
+            7.0, CONFIG SET busy-reply-threshold 5000
+            7.0, EVAL return(redis.acl_check_cmd('ping')) 0
+            7.2, CONFIG SET set-max-listpack-entries 128
             7.2, CLIENT SETINFO lib-name shop
             7.2, ZRANK board ann WITHSCORE
             7.4, HSCAN hash 0 NOVALUES
@@ -103,6 +109,31 @@ class ReleasesTest {
                             .toString())
                     .contains("getdel")
                     .doesNotContain("hexpire", "setinfo", "function");
+        }
+    }
+
+    /** Observed with 6.2.6. */
+    @Test
+    void repliesLackTheFieldsOfLaterReleases() {
+        try (RedisCluster redis = start("6.2");
+                Jedis client = connect(redis)) {
+            Function<String, String> reply = line -> {
+                String[] words = line.split(" ", -1);
+                return SafeEncoder.encodeObject(client.sendCommand(
+                                () -> SafeEncoder.encode(words[0]), Arrays.copyOfRange(words, 1, words.length)))
+                        .toString();
+            };
+            assertThat(reply.apply("XADD log 1-1 entries-added 5")).isEqualTo("1-1");
+            assertThat(reply.apply("XGROUP CREATE log shop 0")).isEqualTo("OK");
+
+            assertThat(reply.apply("XINFO GROUPS log"))
+                    .isEqualTo("[[name, shop, consumers, 0, pending, 0, last-delivered-id, 0-0]]");
+            assertThat(reply.apply("XINFO STREAM log FULL"))
+                    .contains("last-generated-id, 1-1, entries, [[1-1, [entries-added, 5]]]")
+                    .doesNotContain("lag");
+            assertThat(reply.apply("XAUTOCLAIM log shop ann 0 0")).isEqualTo("[0-0, []]");
+            assertThat(reply.apply("CONFIG GET hash-max-listpack-entries")).isEqualTo("[]");
+            assertThat(reply.apply("CONFIG GET hash-max-ziplist-entries")).isEqualTo("[hash-max-ziplist-entries, 512]");
         }
     }
 

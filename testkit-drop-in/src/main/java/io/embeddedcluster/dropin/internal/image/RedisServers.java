@@ -44,6 +44,12 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         recipe.dropVariables("ALLOW_EMPTY_PASSWORD");
         List<RedisDirectives.Directive> directives = RedisConfigs.given(recipe);
         Map<String, String> configs = RedisConfigs.of(recipe, directives);
+        RedisRelease known = new RedisRelease(release);
+        for (RedisDirectives.Directive directive : directives) {
+            if (known.lacksConfig(directive.name())) {
+                throw new WrongInputException(directive.name() + " (expected: a config of Redis " + release + ")");
+            }
+        }
         boolean isCluster = isCluster(Objects.requireNonNullElse(configs.remove("cluster-enabled"), "no"));
         List<String> slots = isCluster ? RedisNodesFile.takeSlots(recipe, directives) : List.of();
         recipe.requireAllTaken();

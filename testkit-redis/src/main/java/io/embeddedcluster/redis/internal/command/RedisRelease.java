@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,13 +18,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A release of Redis or Valkey, as clients see it: its version, and the commands and options that it does not have yet. Inside a server, all
+ * A release of Redis or Valkey, as clients see it: its version, and the commands, options, configs and fields of replies that it does not have yet. Inside a server, all
  * commands exist in each release.
  *
- * <p>Not modelled: the commands that are newer than Redis 7.4, the names of configs, and further fields in replies.
+ * <p>Not modelled: the commands that are newer than Redis 7.4, and older forms of {@code INFO}, {@code CLIENT LIST} and {@code COMMAND}.
  */
 public final class RedisRelease {
 
@@ -54,6 +56,7 @@ public final class RedisRelease {
     private final String number;
     private final boolean isValkey;
     private final Set<String> missingCommands = new TreeSet<>();
+    private final Map<String, Set<String>> missingParts = new LinkedHashMap<>();
     private final Map<String, List<Pattern>> missingOptions = new LinkedHashMap<>();
 
     /**
@@ -93,7 +96,12 @@ public final class RedisRelease {
 
     private void leaveOut(String[] fields) {
         for (String command : fields[1].split(",", -1)) {
-            if (fields.length == 2) {
+            String[] withPart = command.split(":", 2);
+            if (withPart.length == 2) {
+                missingParts
+                        .computeIfAbsent(withPart[0], first -> new TreeSet<>())
+                        .add(withPart[1]);
+            } else if (fields.length == 2) {
                 missingCommands.add(command);
             } else {
                 missingOptions
@@ -108,6 +116,46 @@ public final class RedisRelease {
         String lowerCase = name.toLowerCase(Locale.ROOT);
         return missingCommands.contains(lowerCase)
                 || missingCommands.contains(lowerCase.split("\\|", 2)[0]);
+    }
+
+    /** {@return whether the release lacks this name of a config} */
+    public boolean lacksConfig(String name) {
+        return lacksPart("config", name);
+    }
+
+    /** {@return whether the table {@code redis} of scripts lacks this name} */
+    public boolean lacksInScripts(String name) {
+        return lacksPart("redis", name);
+    }
+
+    private boolean lacksPart(String command, String part) {
+        return missingParts.getOrDefault(command, Set.of()).contains(part.toLowerCase(Locale.ROOT));
+    }
+
+    /** {@return the reply to a command or a subcommand, without the fields of later releases} */
+    public Reply shown(String name, Reply reply) {
+        String command = missingParts.isEmpty() ? name : name.split("\\|", 2)[0];
+        if (!(reply instanceof Reply.Many many) || !missingParts.containsKey(command)) {
+            return reply;
+        }
+        boolean isLonger = lacksPart(command, Integer.toString(many.elements().size()));
+        return isLonger
+                ? Reply.of(many.elements().subList(0, many.elements().size() - 1))
+                : withoutFields(command, many);
+    }
+
+    private Reply withoutFields(String command, Reply reply) {
+        if (!(reply instanceof Reply.Many many)) {
+            return reply;
+        }
+        List<String> words = Reply.words(many);
+        return new Reply.Many(
+                many.type(),
+                IntStream.range(0, words.size())
+                        .filter(index -> many.type() != '%' || !lacksPart(command, words.get(index - index % 2)))
+                        .mapToObj(
+                                index -> withoutFields(command, many.elements().get(index)))
+                        .toList());
     }
 
     /** {@return the error for a request of a client or a script, if it needs a later release} */

@@ -317,7 +317,7 @@ final class RedisServer {
         }
         slowLog.ran(command.spec(), call, micros);
         monitors.show(command.spec(), call, true);
-        return reply;
+        return commands.release().shown(command.spec().name(), reply);
     }
 
     private void countHits(Entry command, Call call) {

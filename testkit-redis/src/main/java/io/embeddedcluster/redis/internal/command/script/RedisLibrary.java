@@ -93,7 +93,10 @@ final class RedisLibrary {
             number = number << 8 | Integer.parseInt(part);
         }
         redis.set("REDIS_VERSION_NUM", (double) number);
-        return redis;
+        LuaTable ofRelease = new LuaTable();
+        redis.forEach((name, value) ->
+                ofRelease.set(name, commands.release().lacksInScripts(((Bytes) name).text()) ? Nil.NIL : value));
+        return ofRelease;
     }
 
     /** Begins a script. */

@@ -79,6 +79,7 @@ public final class ConfigCommands {
         for (int i = 2; i < call.count(); i += 2) {
             String name = call.argument(i).text();
             Parameter parameter = settings.find(name)
+                    .filter(known -> !settings.release().lacksConfig(name))
                     .orElseThrow(() -> new CommandException(
                             "ERR Unknown option or number of arguments for CONFIG SET - '" + name + "'"));
             if (parameter.isImmutable()) {
