@@ -67,6 +67,7 @@ class PostgresContainerTest {
                     .start();
             String url = container.getJdbcUrl();
             JdbcTemplate sql = connect(url, "test");
+            assertThat(sql.queryForObject("show lc_collate", String.class)).isEqualTo("C");
             SqlLink link = Sql.linkOf(DropIn.world());
             link.faults().commit().once().loseAnswer();
 

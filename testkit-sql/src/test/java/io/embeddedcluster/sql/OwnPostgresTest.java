@@ -40,6 +40,17 @@ class OwnPostgresTest {
         assertThatThrownBy(() -> Sql.linkOf(world)).hasMessageContaining("[first, second] (expected: one link");
     }
 
+    /** Debian has PostgreSQL 15 or newer, and lacks the locale of the image unless it is generated. */
+    @Test
+    void textsSortAsInTheImage(World world) {
+        String texts = "values ('Zoo'), ('a-c'), ('ab'), ('Äpfel'), ('b')";
+
+        assertThat(Sql.postgres(world, "db")
+                        .rows("select * from (" + texts + ") as texts order by 1")
+                        .values())
+                .containsExactly("ab", "a-c", "Äpfel", "b", "Zoo");
+    }
+
     @Test
     void printedCodeCanStandBeforeTheLink(World world) {
         world.faults().at("INSERT into orders").onCall(1).inject("end-session");

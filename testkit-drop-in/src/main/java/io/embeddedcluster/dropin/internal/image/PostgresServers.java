@@ -18,6 +18,7 @@ import io.embeddedcluster.sql.internal.text.ServerFolder;
 import io.embeddedcluster.sql.internal.wire.OwnPostgres;
 import io.embeddedcluster.world.RunningCluster;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +63,10 @@ record PostgresServers(
             throw new WrongInputException(
                     "a database without a password (expected: POSTGRES_PASSWORD, or POSTGRES_HOST_AUTH_METHOD=trust)");
         }
-        List<String> options = initdbOptions(recipe);
+        List<String> options = new ArrayList<>(initdbOptions(recipe));
+        if (recipe.image().tag().contains("alpine")) {
+            options.add("--lc-collate=C"); // Alpine's C library sorts by bytes in each locale.
+        }
         Map<String, String> settings = settings(recipe.command());
         int port = WrongInputException.number("port", settings.getOrDefault("port", "5432"));
         Map<String, String> scripts = new LinkedHashMap<>();

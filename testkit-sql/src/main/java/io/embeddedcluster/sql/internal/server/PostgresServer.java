@@ -20,8 +20,14 @@ import java.util.stream.Stream;
 
 /** One real server on 127.0.0.1, with new files. It ends at the latest with this JVM. Threading: any thread but an event loop. */
 public final class PostgresServer implements AutoCloseable {
-    /** The locale of the official image, and then the locales that sort by bytes. */
-    private static final List<String> LOCALES = List.of("en_US.UTF-8", "C.UTF-8", "C");
+    private static final List<String> OF_IMAGE = List.of("--locale=en_US.UTF-8");
+
+    /** ICU needs no locale of the machine. As glibc does, this variant compares punctuation only after all letters. */
+    private static final List<String> LIKE_IMAGE =
+            List.of("--locale=C.UTF-8", "--locale-provider=icu", "--icu-locale=en-US-u-ka-shifted");
+
+    private static final int FIRST_WITH_ICU = 15;
+    private static final List<List<String>> BY_BYTES = List.of(List.of("--locale=C.UTF-8"), List.of("--locale=C"));
 
     /** initdb takes a second, so each server gets a copy of its files. */
     private static final Map<PostgresPrograms, Map<Setup, Template>> TEMPLATES = new HashMap<>();
@@ -38,9 +44,14 @@ public final class PostgresServer implements AutoCloseable {
      * @param password of the superuser; if it is empty, the server accepts each login
      * @param options of initdb
      */
-    public record Setup(String user, String password, List<String> options) {}
+    public record Setup(String user, String password, List<String> options) {
 
-    private record Template(Path data, String locale) {}
+        private boolean choosesOrder() {
+            return options.stream().anyMatch(option -> option.matches("--((no-)?locale|lc-collate|icu-|builtin-).*"));
+        }
+    }
+
+    private record Template(Path data, List<String> locale) {}
 
     private PostgresServer(PostgresPrograms programs, Setup setup) throws IOException {
         this.programs = programs;
@@ -73,7 +84,12 @@ public final class PostgresServer implements AutoCloseable {
 
     private static synchronized Template template(PostgresPrograms programs, Setup setup) throws IOException {
         Map<Setup, Template> templates = TEMPLATES.computeIfAbsent(programs, first -> new HashMap<>());
-        for (Iterator<String> locales = LOCALES.iterator(); !templates.containsKey(setup); ) {
+        List<List<String>> wanted = new ArrayList<>(List.of(OF_IMAGE));
+        if (programs.major() >= FIRST_WITH_ICU && !setup.choosesOrder()) {
+            wanted.add(LIKE_IMAGE);
+        }
+        wanted.addAll(BY_BYTES);
+        for (Iterator<List<String>> locales = wanted.iterator(); !templates.containsKey(setup); ) {
             try {
                 templates.put(setup, initialize(programs, setup, locales.next()));
             } catch (IOException mayLackLocale) {
@@ -85,7 +101,7 @@ public final class PostgresServer implements AutoCloseable {
         return Objects.requireNonNull(templates.get(setup));
     }
 
-    private static Template initialize(PostgresPrograms programs, Setup setup, String locale) throws IOException {
+    private static Template initialize(PostgresPrograms programs, Setup setup, List<String> locale) throws IOException {
         Path data = programs.newFolder().resolve("data");
         List<String> options = new ArrayList<>(List.of(
                 "-D",
@@ -94,10 +110,10 @@ public final class PostgresServer implements AutoCloseable {
                 setup.user(),
                 "-E",
                 "UTF8",
-                "--locale=" + locale,
                 "--lc-messages=C",
                 "--no-sync",
                 "--wal-segsize=1"));
+        options.addAll(locale);
         if (!setup.password().isEmpty()) {
             options.addAll(List.of(
                     "--auth=password",
@@ -143,9 +159,9 @@ public final class PostgresServer implements AutoCloseable {
         return programs.major();
     }
 
-    /** {@return whether this machine lacks the locale of the official image} */
+    /** {@return whether neither this machine nor ICU gives the order of the official image} */
     public boolean sortsByBytes() {
-        return !template.locale().equals(LOCALES.get(0));
+        return BY_BYTES.contains(template.locale());
     }
 
     @Override
