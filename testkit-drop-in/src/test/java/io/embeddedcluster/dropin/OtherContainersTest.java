@@ -190,17 +190,21 @@ class OtherContainersTest {
                 .withCopyToContainer(
                         Transferable.of("log.console.level = debug\nchannel_max = 6\nchannel_max = 7 # enough"),
                         "/etc/rabbitmq/conf.d/20.conf")
-                .withCopyToContainer(
-                        Transferable.of("{\"queues\": [{\"name\": \"mails\", \"vhost\": \"/\", \"durable\": true}]}"),
-                        "/etc/shop.json")
+                .withCopyToContainer(Transferable.of("""
+                                {"vhosts": [{"name": "/"}], "users": [{"name": "shop", "password": "secret", "tags": []}],
+                                 "permissions": [{"user": "shop", "vhost": "/", "configure": ".*", "write": ".*", "read": ".*"}],
+                                 "queues": [{"name": "mails", "vhost": "/", "durable": true}]}"""), "/etc/shop.json")
                 .withExchange("shop", "fanout")
                 .withQueue("orders")
                 .withBinding("shop", "orders")
-                .withVhost("other")) {
+                .withVhost("other")
+                .withPermission("other", "shop", ".*", ".*", ".*")) {
             rabbit.start();
             ConnectionFactory factory = new ConnectionFactory();
             factory.setUri(rabbit.getAmqpUrl());
             factory.setPassword("secret");
+            assertThatThrownBy(factory::newConnection).hasMessageContaining("ACCESS_REFUSED");
+            factory.setUsername("shop");
 
             try (Connection connection = factory.newConnection()) {
                 Channel channel = connection.createChannel();

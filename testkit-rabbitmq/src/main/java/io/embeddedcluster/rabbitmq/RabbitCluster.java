@@ -75,12 +75,12 @@ public final class RabbitCluster extends ForwardingCluster {
         return engine.trustedCertificate();
     }
 
-    /** {@return the config {@code default_user}; {@code guest} by default} */
+    /** {@return the config {@code default_user}; by default {@code guest}, or {@code testkit} if the definitions have users} */
     public String user() {
         return engine.config().user();
     }
 
-    /** {@return the config {@code default_pass}; {@code guest} by default} */
+    /** {@return the config {@code default_pass}; by default {@code guest}, or {@code testkit} if the definitions have users} */
     public String password() {
         return engine.config().password();
     }

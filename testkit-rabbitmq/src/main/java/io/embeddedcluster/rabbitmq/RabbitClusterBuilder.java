@@ -135,7 +135,8 @@ public final class RabbitClusterBuilder {
     }
 
     /**
-     * Imports a file that RabbitMQ has exported, before the cluster declares its {@linkplain #queue(String) queues}. The default user stays.
+     * Imports a file that RabbitMQ has exported, before the cluster declares its {@linkplain #queue(String) queues}.
+     * If the file has users, they replace {@code guest}, and the {@linkplain RabbitCluster#user() default user} is {@code testkit}.
      *
      * @param location a resource of the class path, or else the path of a file
      * @throws IllegalArgumentException if there is no such resource or file
@@ -258,6 +259,20 @@ public final class RabbitClusterBuilder {
         return RunningClusters.add(new RabbitCluster(nodes));
     }
 
+    private Map<String, String> settings() {
+        Map<String, String> all = configFile.with(config);
+        // observed: 3.13.7 and 4.2.5 have no guest if they start with definitions.
+        if (definitions.filter(json -> !Accounts.names(json, "users").isEmpty()).isPresent()
+                && !all.containsKey("default_user")) {
+            all.put("default_user", RabbitConfig.OWN_USER);
+            all.putIfAbsent("default_pass", RabbitConfig.OWN_USER);
+        }
+        if (nodeCount == 1) { // No split can divide one node.
+            all.putIfAbsent(RabbitConfig.PARTITION_HANDLING, RabbitConfig.PAUSE_MINORITY);
+        }
+        return all;
+    }
+
     private ClusterPlan plan() {
         List<String> skipped = new ArrayList<>(configFile.unsupportedNames());
         if (!skipsUnsupported && !skipped.isEmpty()) {
@@ -268,8 +283,7 @@ public final class RabbitClusterBuilder {
             throw new IllegalArgumentException(
                     "configFile: the file loads definitions from a path of its server (expected: your copy in definitions)");
         }
-        RabbitConfig all =
-                new RabbitConfig(release.orElse(RabbitRelease.DEFAULT), hasDelayedPlugin, configFile.with(config));
+        RabbitConfig all = new RabbitConfig(release.orElse(RabbitRelease.DEFAULT), hasDelayedPlugin, settings());
         Optional<String> imported =
                 definitions.map(json -> skipsUnsupported ? UnsupportedParts.removeFrom(json, all, skipped::add) : json);
         List<String> warnings = new ArrayList<>();

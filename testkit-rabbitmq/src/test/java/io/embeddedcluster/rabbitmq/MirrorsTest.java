@@ -27,7 +27,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mirrored classic queues. The queue begins on the first node, and the client uses the third node. */
-@EmbeddedRabbit(rabbitVersion = "3.13", lifetime = Lifetime.METHOD)
+@EmbeddedRabbit(
+        rabbitVersion = "3.13",
+        config = "cluster_partition_handling=pause_minority",
+        lifetime = Lifetime.METHOD)
 class MirrorsTest {
 
     private final List<Connection> connections = new ArrayList<>();
@@ -76,6 +79,25 @@ class MirrorsTest {
     private void awaitHome(int number) {
         rabbit.await()
                 .until("the queue has moved", () -> rabbit.leaderOf("orders").id() == number);
+    }
+
+    @Test
+    void mirrorsOnSeveralNodesNeedAMinorityThatPauses() {
+        String policy = "{\"pattern\": \"\", \"definition\": {\"ha-mode\": \"all\"}}";
+        try (RabbitCluster ignoring =
+                        RabbitCluster.builder().rabbitVersion("3.13").start();
+                RabbitCluster single =
+                        RabbitCluster.builder().rabbitVersion("3.13").nodes(1).start()) {
+            assertThat(new Http(ignoring.managementUrl())
+                            .send("PUT", "policies/%2F/mirrors", policy)
+                            .json()
+                            .toString())
+                    .contains("cluster_partition_handling=pause_minority");
+            assertThat(new Http(single.managementUrl())
+                            .send("PUT", "policies/%2F/mirrors", policy)
+                            .status())
+                    .isEqualTo(201);
+        }
     }
 
     @Test

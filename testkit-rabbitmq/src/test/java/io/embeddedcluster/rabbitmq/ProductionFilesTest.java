@@ -3,10 +3,13 @@ package io.embeddedcluster.rabbitmq;
 import static io.embeddedcluster.rabbitmq.Clients.confirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import com.rabbitmq.client.Address;
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
@@ -106,6 +109,23 @@ class ProductionFilesTest {
     }
 
     @Test
+    void usersOfTheDefinitionsReplaceGuest(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("definitions.json"),
+                "{\"users\": [{\"name\": \"shop\", \"password\": \"x\", \"tags\": []}]}");
+
+        try (RabbitCluster rabbit =
+                RabbitCluster.builder().nodes(1).definitions(file.toString()).start()) {
+            ConnectionFactory asGuest = new ConnectionFactory();
+
+            assertThatThrownBy(() -> asGuest.newConnection(Address.parseAddresses(rabbit.addresses()))
+                            .close())
+                    .hasMessageContaining("ACCESS_REFUSED");
+            assertThat(rabbit.user()).isEqualTo("testkit");
+        }
+    }
+
+    @Test
     void settingsThatNoClientNoticesAreAccepted(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("rabbitmq.conf"), """
                 disk_free_limit.absolute = 2GB
@@ -146,7 +166,7 @@ class ProductionFilesTest {
         assertThat(failure).hasStackTraceContaining("The definitions change the password of user 'guest'");
     }
 
-    @EmbeddedRabbit(nodes = 1, definitions = "definitions/other-password.json")
+    @EmbeddedRabbit(nodes = 1, definitions = "definitions/other-password.json", config = "default_user=guest")
     static class OtherPasswordTestCase {
 
         @Test

@@ -1,10 +1,9 @@
 package io.embeddedcluster.spring;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
+import io.embeddedcluster.rabbitmq.internal.definitions.Accounts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import io.embeddedcluster.world.TrustedCertificate;
@@ -70,15 +69,11 @@ record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitClus
         Object user = call(own, "determineUsername");
         Object password = call(own, "determinePassword");
         Object virtualHost = Objects.requireNonNullElse(call(own, "determineVirtualHost"), "/");
-        List<String> users = defined(rabbit, "users");
-        boolean hasGuest = rabbit.user().equals(GUEST) && rabbit.password().equals(GUEST);
-        if (hasGuest && users.isEmpty()) {
+        if (rabbit.user().equals(GUEST)
+                && rabbit.password().equals(GUEST)
+                && defined(rabbit, "users").isEmpty()) {
             user = GUEST;
             password = GUEST;
-        } else if (hasGuest && GUEST.equals(user) && !users.contains(GUEST)) {
-            // A real node that starts with definitions has no guest. Our nodes keep this user for the clients of the
-            // test.
-            password = "";
         }
         properties.setPropertyValue("username", user);
         properties.setPropertyValue("password", password);
@@ -89,15 +84,10 @@ record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitClus
 
     private static List<String> defined(RabbitCluster rabbit, String list) {
         return ((RabbitEngine) ClusterParts.of(rabbit).engine())
-                        .plan()
-                        .definitions()
-                        .map(text ->
-                                JsonParser.parseString(text).getAsJsonObject().get(list))
-                        .filter(JsonElement::isJsonArray)
-                        .stream()
-                        .flatMap(array -> array.getAsJsonArray().asList().stream())
-                        .map(entry -> entry.getAsJsonObject().get("name").getAsString())
-                        .toList();
+                .plan()
+                .definitions()
+                .map(json -> Accounts.names(json, list))
+                .orElse(List.of());
     }
 
     private static void replaceTls(BeanWrapper properties, Optional<TrustedCertificate> trusted) {

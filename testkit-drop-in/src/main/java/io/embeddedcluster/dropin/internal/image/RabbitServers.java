@@ -11,6 +11,8 @@ import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.RabbitClusterBuilder;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
+import io.embeddedcluster.rabbitmq.internal.definitions.Accounts;
 import io.embeddedcluster.rabbitmq.internal.engine.ConfigFile;
 import io.embeddedcluster.world.RunningCluster;
 import java.io.IOException;
@@ -103,7 +105,16 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
         }
     }
 
+    /** Observed with 3.13.7 and 4.2.5: a node that starts with definitions has neither its default user nor its default virtual host. */
     private static void define(RabbitClusterBuilder builder, String definitions) {
+        List<String> virtualHosts = Accounts.names(definitions, "vhosts");
+        builder.config("default_user", RabbitConfig.OWN_USER)
+                .config("default_pass", RabbitConfig.OWN_USER)
+                .config(
+                        "default_vhost",
+                        virtualHosts.contains("/")
+                                ? "/"
+                                : virtualHosts.stream().findFirst().orElse(RabbitConfig.OWN_USER));
         try {
             Path file = Files.writeString(Files.createTempFile("embedded-cluster-", ".json"), definitions);
             file.toFile().deleteOnExit();

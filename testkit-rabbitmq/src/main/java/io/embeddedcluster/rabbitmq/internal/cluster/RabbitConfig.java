@@ -33,6 +33,15 @@ public final class RabbitConfig {
     /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
     public static final int LEAST_FRAME_BYTES = 8_192;
 
+    /** The user of the testkit's own clients, if definitions bring the users. This is also its password. */
+    public static final String OWN_USER = "testkit";
+
+    /** The name of a setting. The nodes have only its value {@link #PAUSE_MINORITY}. */
+    public static final String PARTITION_HANDLING = "cluster_partition_handling";
+
+    /** A minority of our nodes promotes no mirror, and confirms no mirrored message. In RabbitMQ 3.13, this needs the setting. */
+    public static final String PAUSE_MINORITY = "pause_minority";
+
     private static final String WATERMARK = "vm_memory_high_watermark.absolute";
     private static final Pattern SIZE =
             Pattern.compile("(\\d+)([KMGTP](?:B|b|i|iB|IB)|[kmgtp]i?b|k(?:B|i|iB)|[kKmMgGpP])");
@@ -85,15 +94,18 @@ public final class RabbitConfig {
                 .toString();
     }
 
-    /** {@return whether the nodes accept a setting with this name} */
-    public static boolean has(String name) {
-        return DEFINITIONS.containsKey(name) || PassiveSettings.has(name);
+    /** {@return whether the nodes know a setting} */
+    public static boolean has(String name, String value) {
+        return name.equals(PARTITION_HANDLING)
+                ? value.equals(PAUSE_MINORITY)
+                : DEFINITIONS.containsKey(name) || PassiveSettings.has(name);
     }
 
     private static SortedMap<String, ConfigDefinition> definitions() {
         ConfigDefinitions all = new ConfigDefinitions();
         all.add("channel_max", ConfigType.INT, "2047", ConfigRule.between(0, MOST_INT16));
         all.add(CLUSTER_NAME, ConfigType.STRING, "rabbit-1@localhost", ConfigRule.NONE);
+        all.add(PARTITION_HANDLING, ConfigType.STRING, PAUSE_MINORITY, ConfigRule.oneOf(PAUSE_MINORITY));
         all.add("consumer_timeout", ConfigType.INT, "1800000", ConfigRule.atLeast(1));
         all.add("default_pass", ConfigType.STRING, "guest", ConfigRule.NONE);
         all.add("default_queue_type", ConfigType.STRING, "classic", ConfigRule.oneOf("classic", "quorum"));
@@ -120,6 +132,11 @@ public final class RabbitConfig {
     /** {@return the release whose answers the nodes give} */
     public RabbitRelease release() {
         return release;
+    }
+
+    /** {@return whether the nodes serve policies with {@code ha-mode}} Without the setting, a split of real nodes would lose confirmed messages. */
+    public boolean hasMirrors() {
+        return release == RabbitRelease.V3_13 && explicit().containsKey(PARTITION_HANDLING);
     }
 
     /** {@return whether the nodes have exchanges that delay messages} */

@@ -80,6 +80,17 @@ public final class Accounts {
         }
     }
 
+    /** {@return the names in a list of a file, such as {@code users}} Empty for a broken file, which its import refuses. */
+    public static List<String> names(String json, String list) {
+        try {
+            return Fields.parse(json).objects(list).stream()
+                    .map(entry -> entry.text("name"))
+                    .toList();
+        } catch (InvalidInputException broken) {
+            return List.of();
+        }
+    }
+
     static boolean hasLimits(Fields fields) {
         return fields.get("limits")
                 .filter(limits -> !List.of("{}", "[]").contains(limits.toString()))

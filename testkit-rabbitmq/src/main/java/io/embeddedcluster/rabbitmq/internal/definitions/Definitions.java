@@ -70,13 +70,11 @@ public final class Definitions {
                 new Section("topic_permissions", false, entry -> permission(Accounts.permission(entry, true))),
                 new Section("global_parameters", false, entry -> change(Declarations.globalParameter(entry))),
                 new Section(
-                        "policies",
-                        true,
-                        entry -> policy(entry.text("vhost"), Policies.read(entry, false, config.release()))),
+                        "policies", true, entry -> policy(entry.text("vhost"), Policies.read(entry, false, config))),
                 new Section(
                         "parameters",
                         true,
-                        entry -> policy(entry.text("vhost"), Policies.readParameter(entry, config.release()))),
+                        entry -> policy(entry.text("vhost"), Policies.readParameter(entry, config))),
                 new Section("exchanges", true, entry -> exchange(entry, config)),
                 new Section("queues", true, Definitions::queue),
                 new Section("bindings", true, Definitions::binding));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.definitions;
 
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.topology.MirrorPolicy;
 import io.embeddedcluster.rabbitmq.internal.topology.Policy;
 import io.embeddedcluster.rabbitmq.internal.topology.RabbitRelease;
@@ -92,7 +93,7 @@ public final class Policies {
     }
 
     /** {@return a policy or an operator policy} */
-    public static Policy read(Fields fields, boolean isOfOperator, RabbitRelease release) {
+    public static Policy read(Fields fields, boolean isOfOperator, RabbitConfig config) {
         fields.require("pattern", "definition");
         String applyTo = fields.text("apply-to", "all");
         Table definition = fields.table("definition");
@@ -103,7 +104,11 @@ public final class Policies {
                     "apply-to '" + applyTo
                             + "' unrecognised; should be one of: 'queues', 'classic_queues',  'quorum_queues', 'streams', 'exchanges', or 'all'");
         }
-        check(definition, isOfOperator, release);
+        check(definition, isOfOperator, config.release());
+        if (definition.fields().containsKey("ha-mode") && !config.hasMirrors()) {
+            throw InvalidInputException.lacking("mirrors that a split divides (expected: the config "
+                    + RabbitConfig.PARTITION_HANDLING + "=" + RabbitConfig.PAUSE_MINORITY + ")");
+        }
         try {
             return new Policy(
                     fields.text("name"),
@@ -118,13 +123,13 @@ public final class Policies {
     }
 
     /** {@return the operator policy that a parameter is} The other components belong to plugins and to limits. */
-    public static Policy readParameter(Fields fields, RabbitRelease release) {
+    public static Policy readParameter(Fields fields, RabbitConfig config) {
         String component = fields.text("component");
         if (!component.equals(OPERATOR_COMPONENT)) {
             throw InvalidInputException.lacking("component " + component + " (expected: " + OPERATOR_COMPONENT + ")");
         }
         fields.require("value");
-        return read(fields.object("value").with("name", fields.text("name")), true, release);
+        return read(fields.object("value").with("name", fields.text("name")), true, config);
     }
 
     private static void check(Table definition, boolean isOfOperator, RabbitRelease release) {

@@ -4,7 +4,6 @@ import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.topology.Exchange;
 import io.embeddedcluster.rabbitmq.internal.topology.MirrorPolicy;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueArguments;
-import io.embeddedcluster.rabbitmq.internal.topology.RabbitRelease;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -99,7 +98,7 @@ public final class UnsupportedParts {
     private boolean keepsPolicy(Fields policy, String name) {
         Fields definition = policy.object("definition");
         List<String> lacking = definition.json().keySet().stream()
-                .filter(key -> (key.startsWith(MirrorPolicy.PREFIX) && config.release() != RabbitRelease.V3_13)
+                .filter(key -> (key.startsWith(MirrorPolicy.PREFIX) && !config.hasMirrors())
                         || key.startsWith("federation-")
                         || Policies.OF_STREAMS.contains(key))
                 .toList();

@@ -82,7 +82,7 @@ public record ConfigFile(Map<String, String> settings) {
     public Map<String, String> with(Map<String, String> others) {
         Map<String, String> all = new TreeMap<>(others);
         settings.forEach((name, value) -> {
-            if (RabbitConfig.has(name) && all.putIfAbsent(name, value) == null && value.contains("$(")) {
+            if (RabbitConfig.has(name, value) && all.putIfAbsent(name, value) == null && value.contains("$(")) {
                 throw new IllegalArgumentException(
                         "configFile: " + name + " has a variable (expected: a plain value, in the file or in config)");
             }
@@ -99,8 +99,10 @@ public record ConfigFile(Map<String, String> settings) {
 
     /** {@return the names of the settings that the nodes lack} */
     public List<String> unsupportedNames() {
-        return settings.keySet().stream()
-                .filter(name -> !RabbitConfig.has(name) && !PATHS_OF_DEFINITIONS.contains(name))
+        return settings.entrySet().stream()
+                .filter(setting -> !RabbitConfig.has(setting.getKey(), setting.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(name -> !PATHS_OF_DEFINITIONS.contains(name))
                 .toList();
     }
 }

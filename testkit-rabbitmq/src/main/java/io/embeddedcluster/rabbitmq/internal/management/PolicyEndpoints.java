@@ -75,9 +75,7 @@ final class PolicyEndpoints {
     private static void put(Call call, boolean isOfOperator) {
         call.change(
                 List.of(new Change.PutPolicy(
-                        call.host().name(),
-                        Policies.read(
-                                call.body(), isOfOperator, call.node.config().release()))),
+                        call.host().name(), Policies.read(call.body(), isOfOperator, call.node.config()))),
                 ApiResponse.stored(named(call, isOfOperator).isPresent()));
     }
 
