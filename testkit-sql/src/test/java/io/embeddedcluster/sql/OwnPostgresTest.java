@@ -43,11 +43,13 @@ class OwnPostgresTest {
     /** Debian has PostgreSQL 15 or newer, and lacks the locale of the image unless it is generated. */
     @Test
     void textsSortAsInTheImage(World world) {
-        String texts = "values ('Zoo'), ('a-c'), ('ab'), ('Äpfel'), ('b')";
+        SqlLink db = Sql.postgres(
+                world,
+                "db",
+                "create table items (name text)",
+                "insert into items values ('Zoo'), ('a-c'), ('ab'), ('Äpfel'), ('b')");
 
-        assertThat(Sql.postgres(world, "db")
-                        .rows("select * from (" + texts + ") as texts order by 1")
-                        .values())
+        assertThat(db.rows("select name from items order by name").values())
                 .containsExactly("ab", "a-c", "Äpfel", "b", "Zoo");
     }
 
