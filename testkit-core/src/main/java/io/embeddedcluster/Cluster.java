@@ -454,18 +454,6 @@ public final class Cluster implements RunningCluster {
         return Checks.ofNodes(this, engine);
     }
 
-    /**
-     * Returns a list of effects, for Kafka alone.
-     *
-     * @deprecated Use {@link io.embeddedcluster.world.World#effects}, which serves all systems. This method keeps working.
-     * @hidden
-     */
-    @Deprecated
-    public <T> Effects<T> effects(String name) {
-        KafkaFaults.requireBrokers(engine);
-        return new Effects<>(this, engine, name);
-    }
-
     /** {@return what Kafka and ZooKeeper clients have asked and were answered} While it is recorded, {@link #check()} also checks the delivery. */
     @Override
     public History history() {

@@ -10,6 +10,8 @@ import io.embeddedcluster.fixture.AllCommands;
 import io.embeddedcluster.internal.command.CommandLoop;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A check of effects passes no wrong application, and fails no correct application. */
 @Timeout(60)
-@SuppressWarnings("deprecation") // the older form of effects must keep working
 class EffectVerdictsTest {
 
     private static final List<String> ORDERS = List.of("order-1", "order-2", "order-3");
@@ -40,9 +41,11 @@ class EffectVerdictsTest {
                     .withConfig("segment.ms", "10")
                     .withConfig("min.cleanable.dirty.ratio", "0"))
             .start();
+    private final World world = World.of(cluster);
 
     @AfterEach
     void close() {
+        world.close();
         cluster.close();
     }
 
@@ -85,7 +88,7 @@ class EffectVerdictsTest {
 
     @Test
     void theWorkOfAnEarlierTestNeitherPassesNorFailsTheNextTest() {
-        Effects<String> shipped = cluster.effects("shipped");
+        Effects<String> shipped = world.effects("shipped");
         send("orders", "ann", "order-1");
         shipped.add("order-1");
         shipped.add("order-1");
@@ -104,7 +107,7 @@ class EffectVerdictsTest {
 
     @Test
     void aRecordThatRetentionHasDeletedStillNeedsItsEffect() {
-        Effects<String> shipped = cluster.effects("shipped");
+        Effects<String> shipped = world.effects("shipped");
         sendOrdersThatRetentionDeletes();
         shipped.add("order-2");
 
@@ -116,7 +119,7 @@ class EffectVerdictsTest {
 
     @Test
     void aFastApplicationPassesAfterRetentionUnlessItShipsTwice() {
-        Effects<String> shipped = cluster.effects("shipped");
+        Effects<String> shipped = world.effects("shipped");
         sendOrdersThatRetentionDeletes();
         ORDERS.forEach(shipped::add);
         assertThat(shipped.check().happenedOnceFor("fleeting").isValid()).isTrue();
@@ -131,14 +134,14 @@ class EffectVerdictsTest {
     void recordsThatWereDeletedBeforeTheHistoryBeganLeaveTheResultUnknown() {
         sendOrdersThatRetentionDeletes();
 
-        assertThatThrownBy(() -> cluster.effects("shipped").check().atLeastOnce("fleeting"))
+        assertThatThrownBy(() -> world.effects("shipped").check().atLeastOnce("fleeting"))
                 .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("written before the history began");
     }
 
     @Test
     void aDeletedRecordOfAnAbortedTransactionMustHaveNoEffect() {
-        Effects<String> shipped = cluster.effects("shipped");
+        Effects<String> shipped = world.effects("shipped");
         try (KafkaProducer<byte[], byte[]> shop = producer(Map.of("transactional.id", "shop"))) {
             shop.initTransactions();
             shop.beginTransaction();
@@ -160,7 +163,7 @@ class EffectVerdictsTest {
 
     @Test
     void aRecordThatCompactionHasReplacedNeedsNoEffectButMayHaveOne() {
-        Effects<String> shown = cluster.effects("shown");
+        Effects<String> shown = world.effects("shown");
         send("prices", "coat", "price-0");
         int[] count = {0};
         cluster.await().until("compaction has removed the first price", () -> {
@@ -176,7 +179,7 @@ class EffectVerdictsTest {
 
     @Test
     void differentRecordsWithOneNameLeaveTheResultUnknownUntilTheTestNamesThem() {
-        Effects<String> paid = cluster.effects("paid");
+        Effects<String> paid = world.effects("paid");
         send("orders", "ann", "10");
         send("orders", "ann", "20");
 
@@ -187,7 +190,7 @@ class EffectVerdictsTest {
                     .hasMessageContainingAll("different records have this name", "namedBy");
         }
         assertThat(paid.check()
-                        .namedBy(CommittedRecord::keyText)
+                        .namedBy(record -> record.field("key"))
                         .atLeastOnce("orders")
                         .isValid())
                 .isTrue();
@@ -195,7 +198,7 @@ class EffectVerdictsTest {
 
     @Test
     void equalValuesOfDifferentKeysAreDifferentRecords() {
-        Effects<String> paid = cluster.effects("paid");
+        Effects<String> paid = world.effects("paid");
         send("orders", "ann", "10");
         send("orders", "bob", "10");
         paid.add("10");
@@ -204,7 +207,7 @@ class EffectVerdictsTest {
     }
 
     private Effects<String> effects(String list, String... values) {
-        Effects<String> effects = cluster.effects(list);
+        Effects<String> effects = world.effects(list);
         List.of(values).forEach(effects::add);
         return effects;
     }
@@ -237,7 +240,7 @@ class EffectVerdictsTest {
                 .isInstanceOf(ClusterStateException.class);
         effects("named", "ON", "OFF")
                 .check()
-                .namedBy(CommittedRecord::valueText)
+                .namedBy(record -> record.field("value"))
                 .happenedOnceFor("orders");
     }
 
@@ -328,7 +331,7 @@ class EffectVerdictsTest {
 
     @Test
     void equalBytesAreEqualEffects() {
-        Effects<byte[]> shipped = cluster.effects("shipped");
+        Effects<byte[]> shipped = world.effects("shipped");
         send("orders", null, bytes(200));
         shipped.add(bytes(200));
         shipped.check().happenedOnceFor("orders");
@@ -340,8 +343,8 @@ class EffectVerdictsTest {
 
     @Test
     void equalBytesInCollectionsAreEqualEffects() {
-        Effects<List<byte[]>> sent = cluster.effects("sent");
-        Effects<List<byte[]>> received = cluster.effects("received");
+        Effects<List<byte[]>> sent = world.effects("sent");
+        Effects<List<byte[]>> received = world.effects("received");
         sent.add(List.of(bytes("ann"), bytes("a coat")));
         received.add(List.of(bytes("ann"), bytes("a coat")));
         received.check().happenedOnceFor(sent);
@@ -353,8 +356,8 @@ class EffectVerdictsTest {
 
     @Test
     void effectsWhoseTextsHideTheirBytesLeaveTheResultUnknown() {
-        Effects<Map<String, byte[]>> sent = cluster.effects("sent");
-        Effects<Map<String, byte[]>> received = cluster.effects("received");
+        Effects<Map<String, byte[]>> sent = world.effects("sent");
+        Effects<Map<String, byte[]>> received = world.effects("received");
         sent.add(Map.of("body", bytes("a coat")));
         assertThatThrownBy(() -> received.check().happenedOnceFor(sent)).hasMessageStartingWith("missing-effect");
 
@@ -416,7 +419,7 @@ class EffectVerdictsTest {
 
     @Test
     void binaryKeysAreComparedAsBytes() {
-        Effects<String> shipped = cluster.effects("shipped");
+        Effects<String> shipped = world.effects("shipped");
         send("orders", bytes(200), bytes("a"));
         send("orders", bytes(201), bytes("b"));
         send("orders", null, bytes("c"));
@@ -432,7 +435,7 @@ class EffectVerdictsTest {
 
     @Test
     void checksThatNeverRanFailWhenTheClusterCloses() {
-        Effects<String> shipped = cluster.effects("shipped");
+        Effects<String> shipped = world.effects("shipped");
         send("orders", "ann", "a coat");
         shipped.add("a coat");
         shipped.check().atLeastOnce("orders");

@@ -13,6 +13,9 @@ import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.ClusterStateException;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.EffectsCheck;
+import io.embeddedcluster.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Brokers record what Kafka's own clients do. */
 @Timeout(120)
-@SuppressWarnings("deprecation") // the older form of effects must keep working
 class HistoryTest {
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -149,8 +151,9 @@ class HistoryTest {
     @Test
     void consumerThatJoinsAgainAtTheEndPassesItsUncommittedRecord() {
         try (Cluster cluster = recorded().start();
+                World world = World.of(cluster);
                 KafkaConsumer<String, String> consumer = consumer(cluster, "auto.offset.reset=latest")) {
-            Effects<String> shipped = cluster.effects("shipped");
+            Effects<String> shipped = world.effects("shipped");
             pollUntilFetch(cluster, consumer, 1);
             send(cluster, "a coat");
             take(consumer, 1);
@@ -302,15 +305,16 @@ class HistoryTest {
 
     @Test
     void anOrderThatIsShippedTwiceIsNamedWithTheRebalance() {
-        try (Cluster cluster = recorded().start()) {
-            Effects<String> shipped = cluster.effects("shipped");
+        try (Cluster cluster = recorded().start();
+                World world = World.of(cluster)) {
+            Effects<String> shipped = world.effects("shipped");
             send(cluster, "order-7");
             try (KafkaConsumer<String, String> a = consumer(cluster, "client.id=a")) {
                 take(a, 1).forEach(shipped::add);
             }
             assertThat(shipped.check().happenedOnceFor("orders").summary()).isEqualTo("1 effects shipped for orders");
             try (KafkaConsumer<String, String> b = consumer(cluster, "client.id=b")) {
-                take(b, 1).forEach(cluster.effects("shipped")::add);
+                take(b, 1).forEach(world.effects("shipped")::add);
             }
 
             assertThat(shipped.count()).isEqualTo(2);
@@ -331,6 +335,7 @@ class HistoryTest {
     @Test
     void anAbortedOrderIsShippedOnlyByAConsumerThatReadsUncommitted() {
         try (Cluster cluster = recorded().start();
+                World world = World.of(cluster);
                 KafkaProducer<String, String> shop = producer(cluster, "client.id=shop", "transactional.id=shop");
                 KafkaConsumer<String, String> careful = consumer(cluster, "isolation.level=read_committed")) {
             shop.initTransactions();
@@ -343,7 +348,7 @@ class HistoryTest {
                 (order.equals("aborted") ? (Runnable) shop::abortTransaction : (Runnable) shop::commitTransaction)
                         .run();
             }
-            Effects<String> billed = cluster.effects("billed");
+            Effects<String> billed = world.effects("billed");
             take(careful, 1).forEach(billed::add);
             careful.unsubscribe();
 
@@ -354,7 +359,7 @@ class HistoryTest {
                             "shop end-transaction shop OK result=abort",
                             "shop commit orders-0 OK group=shipping offset=0");
 
-            Effects<String> shipped = cluster.effects("shipped");
+            Effects<String> shipped = world.effects("shipped");
             try (KafkaConsumer<String, String> careless = consumer(cluster, "client.id=careless")) {
                 take(careless, 2).forEach(shipped::add);
             }
@@ -367,12 +372,13 @@ class HistoryTest {
 
     @Test
     void aTestCanNameTheEffectOfEachRecord() {
-        try (Cluster cluster = recorded().start()) {
+        try (Cluster cluster = recorded().start();
+                World world = World.of(cluster)) {
             send(cluster, "order 1", "advertisement", "order 2");
-            Effects<Long> shipped = cluster.effects("shipped");
+            Effects<Long> shipped = world.effects("shipped");
             shipped.add(1L);
             EffectsCheck<Long> byNumber = shipped.check()
-                    .namedBy(record -> record.valueText()
+                    .namedBy(record -> record.field("value")
                             .filter(text -> text.startsWith("order"))
                             .map(text -> Long.valueOf(text.substring(6))));
 
@@ -390,12 +396,13 @@ class HistoryTest {
     @Test
     void wrongUseGetsAClearError() {
         try (Cluster cluster =
-                recorded().brokers(2).topic(TopicSpec.of("alone", 1, 1)).start()) {
-            Effects<String> shipped = cluster.effects("shipped");
+                        recorded().brokers(2).topic(TopicSpec.of("alone", 1, 1)).start();
+                World world = World.of(cluster)) {
+            Effects<String> shipped = world.effects("shipped");
 
-            assertThatThrownBy(() -> cluster.effects(" ")).hasMessageContaining("expected: a word such as shipped");
+            assertThatThrownBy(() -> world.effects(" ")).hasMessageContaining("expected: a word such as shipped");
             assertThatThrownBy(() -> shipped.check().atLeastOnce("order"))
-                    .hasMessageStartingWith("there is no topic order");
+                    .hasMessageStartingWith("0 clusters have [order] ");
             assertThatThrownBy(() -> recorded()
                             .defaultSettings(Map.of("embeddedcluster.history", "yes"))
                             .start())
@@ -419,17 +426,17 @@ class HistoryTest {
     @MethodSource("protocols")
     void aCorrectApplicationShowsNoBrokenPromiseUnderFaults(String protocol) {
         try (Cluster cluster = Cluster.builder()
-                .brokers(3)
-                .quorum(3)
-                .topic("orders", 3)
-                .history(true)
-                .start()) {
-            shipUnderFaults(cluster, protocol);
+                        .brokers(3)
+                        .quorum(3)
+                        .topic("orders", 3)
+                        .history(true)
+                        .start();
+                World world = World.of(cluster)) {
+            shipUnderFaults(cluster, world.effects("shipped"), protocol);
         }
     }
 
-    private static void shipUnderFaults(Cluster cluster, String protocol) {
-        Effects<String> shipped = cluster.effects("shipped");
+    private static void shipUnderFaults(Cluster cluster, Effects<String> shipped, String protocol) {
         Set<String> waiting = new HashSet<>();
         try (KafkaProducer<String, String> shop = producer(cluster, "linger.ms=0", "request.timeout.ms=1000");
                 KafkaConsumer<String, String> a =

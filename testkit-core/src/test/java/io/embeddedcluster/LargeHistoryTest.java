@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.embeddedcluster.fixture.OtherJvm;
 import io.embeddedcluster.support.Promises;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** A history that does not fit into the heap gives no result, and takes no JVM down. */
 @Tag("comparison")
-@SuppressWarnings("deprecation") // the older form of effects must keep working
 class LargeHistoryTest {
 
     @Test
@@ -34,8 +35,9 @@ class LargeHistoryTest {
 
         public static void main(String[] arguments) {
             try (Cluster cluster =
-                    Cluster.builder().topic("orders", 1).history(true).start()) {
-                Effects<String> shipped = cluster.effects("shipped");
+                            Cluster.builder().topic("orders", 1).history(true).start();
+                    World world = World.of(cluster)) {
+                Effects<String> shipped = world.effects("shipped");
                 System.out.println("small: "
                         + catchThrowable(() -> shipped.check().atLeastOnce("orders"))
                                 .getMessage());

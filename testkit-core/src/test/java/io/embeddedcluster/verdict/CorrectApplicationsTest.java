@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.CommittedRecord;
-import io.embeddedcluster.Effects;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaError;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.KafkaRequestFaults;
 import io.embeddedcluster.fault.NodeFaults;
+import io.embeddedcluster.internal.effect.NothingComparedException;
+import io.embeddedcluster.world.Effects;
+import io.embeddedcluster.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Timeout(120)
-@SuppressWarnings("deprecation") // the older form of effects must keep working
 class CorrectApplicationsTest {
 
     private static final long SEED = Long.getLong("styles.seed", 1);
@@ -59,10 +60,11 @@ class CorrectApplicationsTest {
     @MethodSource("styles")
     void allChecksPassAndEachFindingIsTrue(Shop shop, Warehouse.Style style, boolean isCompacted, long faultSeed)
             throws Exception {
-        try (Cluster cluster = start(isCompacted)) {
+        try (Cluster cluster = start(isCompacted);
+                World world = World.of(cluster)) {
             Diary diary = new Diary();
-            Effects<String> shipped = cluster.effects("shipped");
-            Effects<String> reported = cluster.effects("reported");
+            Effects<String> shipped = world.effects("shipped");
+            Effects<String> reported = world.effects("reported");
             String omitted = "order-" + (Shop.ORDER_COUNT - 1);
             List<Fault> faults = faultSeed == 0 ? List.of() : disturb(cluster, new Random(faultSeed));
 
@@ -85,7 +87,13 @@ class CorrectApplicationsTest {
             assertThat(faults.stream().limit(1)).allMatch(fault -> fault.timesFired() > 0);
             cluster.check();
             shipped.check().happenedOnceFor("orders");
-            shipped.check().inOrderPerKey("orders");
+            try {
+                shipped.check().inOrderPerKey("orders");
+            } catch (NothingComparedException nothing) {
+                assertThat(isCompacted)
+                        .as("only compaction can leave one order of each key")
+                        .isTrue();
+            }
             List<CommittedRecord> log = cluster.allRecords("orders");
             cluster.history().findings().stream()
                     .filter(finding -> !(isCompacted && finding.name().equals("duplicate-batch")))

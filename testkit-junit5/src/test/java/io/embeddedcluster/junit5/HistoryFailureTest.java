@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.Effects;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Lifetime;
+import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ import org.opentest4j.AssertionFailedError;
 
 /** With a history, the failure of a test begins with its cause. */
 @Tag("portable")
-@SuppressWarnings("deprecation") // the older form of effects must keep working
 class HistoryFailureTest {
 
     private static final String FINDING = "producer shop sent \"a coat\" to orders-0 twice";
@@ -104,9 +104,9 @@ class HistoryFailureTest {
     static class SharingTestCase {
 
         @Test
-        void ships(Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
+        void ships(World world, KafkaProducer<String, String> shop) throws Exception {
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
-            Effects<String> shipped = cluster.effects("shipped");
+            Effects<String> shipped = world.effects("shipped");
             shipped.add("a coat");
             shipped.check().happenedOnceFor("orders");
         }

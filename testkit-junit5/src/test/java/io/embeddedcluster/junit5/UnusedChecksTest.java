@@ -2,12 +2,11 @@ package io.embeddedcluster.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.Cluster;
+import io.embeddedcluster.world.World;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** {@code shipped.check();} looks like {@code cluster.check();}, but checks nothing. */
-@SuppressWarnings("deprecation") // the older form of effects must keep working
 class UnusedChecksTest {
 
     @Test
@@ -26,15 +25,15 @@ class UnusedChecksTest {
     static class ShippingTestCase {
 
         @Test
-        void forgets(Cluster cluster) {
-            cluster.effects("shipped").check();
+        void forgets(World world) {
+            world.effects("shipped").check();
         }
 
         @Test
-        void remembers(Cluster cluster) {
-            cluster.effects("accepted").add("a coat");
-            cluster.effects("shipped").add("a coat");
-            cluster.effects("shipped").check().atLeastOnce(cluster.effects("accepted"));
+        void remembers(World world) {
+            world.effects("accepted").add("a coat");
+            world.effects("shipped").add("a coat");
+            world.effects("shipped").check().atLeastOnce(world.effects("accepted"));
         }
     }
 }

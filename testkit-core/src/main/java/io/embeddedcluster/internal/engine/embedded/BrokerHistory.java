@@ -2,17 +2,18 @@ package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.EffectResult;
+import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
-import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.history.FindingTally;
 import io.embeddedcluster.internal.history.Hints;
@@ -47,7 +48,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The history that our brokers and quorum nodes record, and its checks. Threading: any thread but an event loop. */
-final class BrokerHistory implements KafkaHistory, Hints {
+final class BrokerHistory implements History, MessageSources, Hints {
 
     private final EmbeddedNodes running;
     private final Recording recording;
@@ -132,12 +133,17 @@ final class BrokerHistory implements KafkaHistory, Hints {
 
     /** An effect may belong to any record, so this check needs all partitions. */
     @Override
-    public EffectResult check(EffectQuestion question, List<ReportedEffect> effects) {
+    public EffectResult check(
+            EffectQuery query,
+            List<String> topics,
+            Optional<Function<Message, Optional<String>>> naming,
+            List<ReportedEffect> effects) {
+        EffectQuestion question = EffectQuestion.of(query, topics, naming, running.recordTexts());
         List<Finding> gaps = new ArrayList<>();
         return withOperations(
                 EffectResult::unknown,
                 () -> effects,
-                (operations, shareGroups) -> evidence(operations, question.topics()::contains, gaps)
+                (operations, shareGroups) -> evidence(operations, topics::contains, gaps)
                         .filter(evidence -> gaps.isEmpty())
                         .map(evidence -> EffectCheck.of(
                                 question,
@@ -153,15 +159,6 @@ final class BrokerHistory implements KafkaHistory, Hints {
         return running.image()
                 .filter(image -> image.topics().containsKey(topic))
                 .isPresent();
-    }
-
-    @Override
-    public EffectResult check(
-            EffectQuery query,
-            List<String> topics,
-            Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> effects) {
-        return check(EffectQuestion.of(query, topics, naming, running.recordTexts()), effects);
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.BrokerBug;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.Place;
+import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -20,7 +22,6 @@ import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.engine.kafka.KafkaHistory;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.Registry;
@@ -285,8 +286,13 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public KafkaHistory history() {
+    public History history() {
         return history;
+    }
+
+    @Override
+    public Optional<MessageSources> sources() {
+        return brokers().isEmpty() ? Optional.empty() : Optional.of(history);
     }
 
     @Override

@@ -26,7 +26,7 @@ public record EffectQuestion(
         topics = List.copyOf(topics);
     }
 
-    /** {@return the question of a world, whose rule for names sees a record as a message} */
+    /** {@return the question of a query; its rule for names sees a record as a message} */
     public static EffectQuestion of(
             EffectQuery query,
             List<String> topics,
@@ -36,7 +36,7 @@ public record EffectQuestion(
                 query.list(),
                 topics,
                 query.guarantee(),
-                naming.map(effectOf -> (topic, partition, record) -> effectOf.apply(message(topic, record, texts))),
+                naming.map(effectOf -> (topic, record) -> effectOf.apply(message(topic, record, texts))),
                 query.faults());
     }
 
@@ -52,6 +52,6 @@ public record EffectQuestion(
     public interface Naming {
 
         /** {@return the effect as text; empty if the record should have no effect} */
-        Optional<String> effectOf(String topic, int partition, StoredRecord record);
+        Optional<String> effectOf(String topic, StoredRecord record);
     }
 }

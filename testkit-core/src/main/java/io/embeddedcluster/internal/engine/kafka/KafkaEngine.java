@@ -2,10 +2,10 @@ package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.BrokerBug;
+import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.Place;
-import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
@@ -126,7 +126,7 @@ public interface KafkaEngine extends Engine {
 
     /** {@return what clients did; needs {@link EngineCapability#HISTORY}} */
     @Override
-    default KafkaHistory history() {
+    default History history() {
         require(EngineCapability.HISTORY, "a history");
         throw new IllegalStateException("engine " + name() + " has the capability HISTORY, but no history");
     }
@@ -134,11 +134,6 @@ public interface KafkaEngine extends Engine {
     @Override
     default boolean hasHistory() {
         return capabilities().contains(EngineCapability.HISTORY);
-    }
-
-    @Override
-    default Optional<MessageSources> sources() {
-        return hasHistory() && !brokers().isEmpty() ? Optional.of(history()) : Optional.empty();
     }
 
     /**

@@ -49,10 +49,8 @@ final class EffectNames {
     static EffectNames of(EffectQuestion question, Evidence evidence, Set<String> effects) {
         if (question.naming().isPresent()) {
             return new EffectNames(
-                    (topic, partition, record) -> question.naming()
-                            .get()
-                            .effectOf(topic, partition, record)
-                            .map(RecordText::of),
+                    (topic, record) ->
+                            question.naming().get().effectOf(topic, record).map(RecordText::of),
                     evidence);
         }
         EffectNames names = byValueOrKey(evidence.texts(), evidence, effects);
@@ -68,9 +66,7 @@ final class EffectNames {
     private static EffectNames by(
             Function<StoredRecord, @Nullable ByteBuffer> part, RecordTexts texts, Evidence evidence) {
         return new EffectNames(
-                (topic, partition, record) ->
-                        Optional.ofNullable(part.apply(record)).map(texts::of),
-                evidence);
+                (topic, record) -> Optional.ofNullable(part.apply(record)).map(texts::of), evidence);
     }
 
     private EffectNames orBetter(Set<String> effects, Supplier<EffectNames> alternative) {
@@ -125,6 +121,6 @@ final class EffectNames {
     }
 
     private Optional<String> of(PartitionId partition, StoredRecord record) {
-        return naming.effectOf(partition.topic(), partition.partition(), record);
+        return naming.effectOf(partition.topic(), record);
     }
 }
