@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.real;
 
+import io.embeddedcluster.internal.engine.process.ProcessEngine;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -40,7 +41,7 @@ import java.util.stream.IntStream;
  *
  * <p>Threading: any thread but an event loop.
  */
-public final class RealRabbitEngine extends RabbitEngine {
+public final class RealRabbitEngine extends RabbitEngine implements ProcessEngine {
 
     /** How long a question waits for the election of a leader. */
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(30);
@@ -148,32 +149,7 @@ public final class RealRabbitEngine extends RabbitEngine {
 
     @Override
     public Set<Capability> capabilities() {
-        Set<Capability> capabilities = new HashSet<>(List.of(
-                NodeCapability.KILL,
-                NodeCapability.SHUTDOWN,
-                NodeCapability.RESTART,
-                NodeCapability.WIPE,
-                NodeCapability.LINK_FAULTS,
-                NodeCapability.REQUEST_FAULTS,
-                NodeCapability.CERTIFICATE_FAULTS,
-                NodeCapability.CHECK));
-        if (PauseSignals.areAvailable()) {
-            capabilities.add(NodeCapability.PAUSE);
-        }
-        return capabilities;
-    }
-
-    /** RabbitMQ has no annotation that skips a test, so the message names only the engine. */
-    @Override
-    public void require(Capability capability, String what) {
-        if (!capabilities().contains(capability)) {
-            throw unsupported(what);
-        }
-    }
-
-    private UnsupportedOperationException unsupported(String what) {
-        return new UnsupportedOperationException(
-                what + " is not supported by engine " + name() + " (expected: engine " + EngineChoice.EMBEDDED + ")");
+        return ProcessEngine.capabilitiesWith(NodeCapability.WIPE);
     }
 
     @Override

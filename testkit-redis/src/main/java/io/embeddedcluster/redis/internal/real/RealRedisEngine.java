@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.real;
 
+import io.embeddedcluster.internal.engine.process.ProcessEngine;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.effect.NothingComparedException;
@@ -34,7 +35,7 @@ import java.util.function.Predicate;
  *
  * <p>Threading: any thread but an event loop.
  */
-public final class RealRedisEngine extends ServersEngine {
+public final class RealRedisEngine extends ServersEngine implements ProcessEngine {
 
     private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(2);
 
@@ -105,31 +106,7 @@ public final class RealRedisEngine extends ServersEngine {
 
     @Override
     public Set<Capability> capabilities() {
-        Set<Capability> capabilities = new HashSet<>(List.of(
-                NodeCapability.KILL,
-                NodeCapability.SHUTDOWN,
-                NodeCapability.RESTART,
-                NodeCapability.LINK_FAULTS,
-                NodeCapability.REQUEST_FAULTS,
-                NodeCapability.CERTIFICATE_FAULTS,
-                NodeCapability.CHECK));
-        if (PauseSignals.areAvailable()) {
-            capabilities.add(NodeCapability.PAUSE);
-        }
-        return capabilities;
-    }
-
-    /** Redis has no annotation that skips a test, so the message names only the engine. */
-    @Override
-    public void require(Capability capability, String what) {
-        if (!capabilities().contains(capability)) {
-            throw unsupported(what);
-        }
-    }
-
-    private UnsupportedOperationException unsupported(String what) {
-        return new UnsupportedOperationException(
-                what + " is not supported by engine " + name() + " (expected: engine embedded)");
+        return ProcessEngine.capabilitiesWith();
     }
 
     @Override
