@@ -3,7 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import io.embeddedcluster.history.PushedMetrics;

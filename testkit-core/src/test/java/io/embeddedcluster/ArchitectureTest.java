@@ -112,7 +112,8 @@ class ArchitectureTest extends ModuleRules {
             ".internal.zookeeper.gate",
             ".internal.zookeeper.client",
             ".internal.zookeeper.wire",
-            ".internal.judge.promise");
+            ".internal.judge.promise",
+            ".fault.kafka");
 
     @Override
     protected List<String> layers() {

@@ -8,7 +8,7 @@ import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

@@ -7,7 +7,7 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.KafkaRequest;
-import io.embeddedcluster.fault.NodeFaults;
+import io.embeddedcluster.fault.kafka.NodeFaults;
 import io.embeddedcluster.fixture.LimitedEngine;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.NodeCapability;

@@ -13,7 +13,7 @@ import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaError;
 import io.embeddedcluster.fault.KafkaRequest;
-import io.embeddedcluster.fault.KafkaRequestFaults;
+import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;

@@ -16,7 +16,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.history.JournalEntry;
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ZooKeeperError;
 import io.embeddedcluster.fault.ZooKeeperRequest;
-import io.embeddedcluster.fault.ZooKeeperRequestFaults;
+import io.embeddedcluster.fault.kafka.ZooKeeperRequestFaults;
 import io.embeddedcluster.fixture.ZooKeeperSession;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;

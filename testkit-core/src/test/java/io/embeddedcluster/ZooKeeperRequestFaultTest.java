@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.fault.SeenRequest;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.toxiproxy;
 
 import io.embeddedcluster.Cluster;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
 
 /**

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@link WorldResource}:
  *
  * <ul>
- *   <li>{@link io.embeddedcluster.Cluster} and {@link io.embeddedcluster.fault.Faults}
+ *   <li>{@link io.embeddedcluster.Cluster} and {@link io.embeddedcluster.fault.kafka.Faults}
  *   <li>{@link io.embeddedcluster.Broker} or {@link io.embeddedcluster.QuorumNode}, if the cluster has only one
  *   <li>{@code KafkaProducer<K, V>}: idempotent, {@code acks=all}, with serializers for the type arguments
  *   <li>{@code KafkaConsumer<K, V>}: reads from the earliest offset in its own group, with deserializers for the type arguments

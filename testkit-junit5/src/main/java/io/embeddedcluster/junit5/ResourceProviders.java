@@ -3,7 +3,7 @@ package io.embeddedcluster.junit5;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;

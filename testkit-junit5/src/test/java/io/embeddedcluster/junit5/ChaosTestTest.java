@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.world.junit.ChaosTest;
 import java.util.ArrayList;
 import java.util.List;

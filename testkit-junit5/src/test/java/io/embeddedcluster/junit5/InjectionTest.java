@@ -8,7 +8,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.list;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.world.junit.WorldResource;
 import java.time.Duration;
 import java.util.ArrayList;

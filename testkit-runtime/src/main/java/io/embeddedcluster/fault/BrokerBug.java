@@ -3,7 +3,7 @@ package io.embeddedcluster.fault;
 /**
  * A bug that a test can plant in the brokers, to prove that the test would fail. With each bug, the brokers break one of Kafka's promises.
  *
- * @see Faults#plant
+ * <p>{@code cluster.faults().plant(bug)} plants it.
  */
 public enum BrokerBug {
     /**

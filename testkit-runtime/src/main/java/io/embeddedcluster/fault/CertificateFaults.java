@@ -2,7 +2,7 @@ package io.embeddedcluster.fault;
 
 /**
  * Gives one node a wrong or a renewed TLS certificate. Clients that connect later see it, and connections that are open stay open. Made by
- * {@link Faults#certificate}. Threading: as {@link Faults}.
+ * {@link ClusterFaults#certificate}. Threading: as {@link ClusterFaults}.
  */
 public interface CertificateFaults {
 

@@ -6,7 +6,7 @@ package io.embeddedcluster.fault;
  *
  * <p>A client can still open a connection across a split, because the operating system accepts it. The client receives no data.
  *
- * <p>Threading: as {@link Faults}.
+ * <p>Threading: as {@link ClusterFaults}.
  */
 public interface Clients extends FaultTarget {
 

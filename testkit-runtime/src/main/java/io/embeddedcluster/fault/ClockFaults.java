@@ -3,8 +3,8 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Changes the wall clock of one node, which gives records their timestamps and their age. Made by {@link Faults#clock}. Timeouts, such as
- * those of sessions, use another clock, which no fault changes. Threading: as {@link Faults}.
+ * Changes the wall clock of one node, which gives records their timestamps and their age. Made by {@link ClusterFaults#clock}. Timeouts, such as
+ * those of sessions, use another clock, which no fault changes. Threading: as {@link ClusterFaults}.
  */
 public interface ClockFaults {
 

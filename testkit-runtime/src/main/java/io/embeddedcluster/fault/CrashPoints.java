@@ -1,7 +1,7 @@
 package io.embeddedcluster.fault;
 
 /**
- * Crashes nodes at a chosen moment, in the middle of their work. Made by {@link NodeFaults#at}. Threading: as {@link Faults}.
+ * Crashes nodes at a chosen moment, in the middle of their work. Made by {@code faults().on(node).at(event)}. Threading: as {@link ClusterFaults}.
  *
  * <p>The node has done what the event describes, and nothing after it. It neither writes nor sends what would have come next.
  */

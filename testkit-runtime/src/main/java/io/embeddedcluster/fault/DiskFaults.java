@@ -3,7 +3,7 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Disturbs the disk of one node. Made by {@link Faults#disk}. Threading: as {@link Faults}.
+ * Disturbs the disk of one node. Made by {@link ClusterFaults#disk}. Threading: as {@link ClusterFaults}.
  *
  * <p>A broker syncs a segment when the segment ends, and when {@code flush.messages} or {@code flush.ms} require it. A quorum node syncs
  * before each answer.

@@ -5,8 +5,8 @@ import io.embeddedcluster.internal.journal.Vocabularies;
 import java.util.function.Predicate;
 
 /**
- * An event in a cluster, such as the election of a leader. The testkit recognizes the event by its entry in the cluster's journal. {@link
- * Faults#when} reacts to it.
+ * An event in a cluster, such as the election of a leader. The testkit recognizes the event by its entry in the cluster's journal. Kafka's
+ * {@code faults().when(event)} reacts to it.
  *
  * @param description the event in words
  * @param matches whether a journal entry describes this event; called on a thread of the testkit

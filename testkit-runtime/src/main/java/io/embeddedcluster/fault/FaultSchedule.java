@@ -10,7 +10,7 @@ import java.time.Duration;
  * <p>Immutable: each method returns a new schedule. {@code toString} returns the code that creates the same schedule. The same seed repeats
  * the faults in the same order, but not their exact timing, which depends on how fast the cluster recovers.
  *
- * <p>Threading: as {@link Faults}.
+ * <p>Threading: as {@link ClusterFaults}.
  */
 public interface FaultSchedule {
 

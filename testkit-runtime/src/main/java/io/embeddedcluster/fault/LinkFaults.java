@@ -6,7 +6,7 @@ import java.time.Duration;
  * Disturbs the data on the selected links. A link has one direction.
  *
  * <p>Faults on the same link add up: if any of them holds data back, the data waits, and latencies are summed. Threading: as {@link
- * Faults}.
+ * ClusterFaults}.
  */
 public interface LinkFaults {
 

@@ -8,9 +8,9 @@ import java.time.Duration;
  * <p>A method that returns {@code S} only narrows the selection, and returns it as a new object. A method that returns a {@link Fault} puts
  * the fault in force until it is closed. If several faults match a request, the oldest one decides.
  *
- * <p>Threading: as {@link Faults}.
+ * <p>Threading: as {@link ClusterFaults}.
  *
- * @param <S> the type of the selection: {@link KafkaRequestFaults} or {@link ZooKeeperRequestFaults}
+ * @param <S> the type of the selection, which adds the choices and faults of one system
  */
 public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> {
 

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Looks for an event in the new entries of the journal. Threading: a thread of the testkit. */
-final class EventWatch implements Runnable {
+public final class EventWatch implements Runnable {
 
     private static final Duration PAUSE = Duration.ofMillis(1);
 
@@ -35,7 +35,7 @@ final class EventWatch implements Runnable {
      * @return a function that ends the watch; {@code happened} may call it, too
      * @throws UnsupportedOperationException if the engine does not report events
      */
-    static Runnable begin(Engine engine, Event event, Consumer<JournalEntry> happened) {
+    public static Runnable begin(Engine engine, Event event, Consumer<JournalEntry> happened) {
         engine.require(NodeCapability.EVENTS, "a fault at the event " + event);
         return engine.repeat("event-watch", PAUSE, new EventWatch(engine, event, happened));
     }

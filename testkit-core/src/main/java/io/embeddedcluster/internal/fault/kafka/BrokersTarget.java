@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultKind;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;

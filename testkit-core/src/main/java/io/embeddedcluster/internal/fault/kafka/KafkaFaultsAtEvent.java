@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.FaultTarget;
-import io.embeddedcluster.fault.FaultsAtEvent;
+import io.embeddedcluster.fault.kafka.FaultsAtEvent;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.GroupFaults;
+import io.embeddedcluster.fault.kafka.GroupFaults;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;

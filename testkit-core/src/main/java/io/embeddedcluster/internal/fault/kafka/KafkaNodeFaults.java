@@ -2,13 +2,13 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.KafkaRequest;
-import io.embeddedcluster.fault.KafkaRequestFaults;
+import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
 import io.embeddedcluster.fault.MessageFaults;
-import io.embeddedcluster.fault.NodeFaults;
+import io.embeddedcluster.fault.kafka.NodeFaults;
 import io.embeddedcluster.fault.SchemaRegistryRequest;
-import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
+import io.embeddedcluster.fault.kafka.SchemaRegistryRequestFaults;
 import io.embeddedcluster.fault.ZooKeeperRequest;
-import io.embeddedcluster.fault.ZooKeeperRequestFaults;
+import io.embeddedcluster.fault.kafka.ZooKeeperRequestFaults;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.Registry;

@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaError;
 import io.embeddedcluster.fault.KafkaRequest;
-import io.embeddedcluster.fault.KafkaRequestFaults;
+import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;

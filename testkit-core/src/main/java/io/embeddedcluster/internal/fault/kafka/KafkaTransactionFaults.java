@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.EngineCapability;
-import io.embeddedcluster.fault.TransactionFaults;
+import io.embeddedcluster.fault.kafka.TransactionFaults;
 import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;

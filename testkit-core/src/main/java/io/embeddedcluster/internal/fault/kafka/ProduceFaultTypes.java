@@ -6,7 +6,7 @@ import static io.embeddedcluster.internal.catalog.FaultType.Trait.SPARES_INPUT;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.internal.catalog.FaultContext;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.Verdict;

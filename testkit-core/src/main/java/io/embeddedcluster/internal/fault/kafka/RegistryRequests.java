@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.SchemaRegistryRequest;
-import io.embeddedcluster.fault.SchemaRegistryRequestFaults;
+import io.embeddedcluster.fault.kafka.SchemaRegistryRequestFaults;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.fault.RequestChoice;

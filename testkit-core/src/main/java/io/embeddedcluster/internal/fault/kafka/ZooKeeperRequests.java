@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.fault.kafka;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ZooKeeperError;
 import io.embeddedcluster.fault.ZooKeeperRequest;
-import io.embeddedcluster.fault.ZooKeeperRequestFaults;
+import io.embeddedcluster.fault.kafka.ZooKeeperRequestFaults;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;

@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.launcher.command;
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.fault.BrokerBug;
-import io.embeddedcluster.fault.Faults;
+import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.internal.command.CommandTable;
 
 /** The command that plants a bug in the brokers, until the program ends. */

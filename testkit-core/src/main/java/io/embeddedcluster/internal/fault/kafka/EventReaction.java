@@ -1,9 +1,11 @@
-package io.embeddedcluster.internal.fault;
+package io.embeddedcluster.internal.fault.kafka;
 
+import io.embeddedcluster.internal.fault.EventWatch;
+import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.FaultsAtEvent;
-import io.embeddedcluster.fault.Reaction;
+import io.embeddedcluster.fault.kafka.FaultsAtEvent;
+import io.embeddedcluster.fault.kafka.Reaction;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -17,7 +19,7 @@ import java.util.function.Function;
  *
  * @param faultsAt makes the argument of the action from the journal entry of the event
  */
-public record EventReaction(
+record EventReaction(
         Engine engine, ActiveFaults active, Event event, Function<JournalEntry, FaultsAtEvent> faultsAt)
         implements Reaction {
 

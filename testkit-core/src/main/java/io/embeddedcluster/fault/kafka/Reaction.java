@@ -1,5 +1,6 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.fault.kafka;
 
+import io.embeddedcluster.fault.Fault;
 import java.util.function.Consumer;
 
 /** What a test does as soon as an event happens. Made by {@link Faults#when}. Threading: as {@link Faults}. */

@@ -1,5 +1,8 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.fault.kafka;
 
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.KafkaError;
+import io.embeddedcluster.fault.RequestFaults;
 import java.time.Duration;
 
 /** Selects requests of Kafka clients to brokers, and disturbs them. Threading: as {@link Faults}. */

@@ -1,5 +1,6 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.fault.kafka;
 
+import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.history.JournalEntry;
 
 /** The faults of a cluster, given to the test at the moment when an event has happened. */

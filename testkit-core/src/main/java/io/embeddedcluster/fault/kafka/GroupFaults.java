@@ -1,6 +1,9 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.fault.kafka;
 
-/** Disturbs one group of any protocol. Only the testkit implements this interface. Threading: as {@link ClusterFaults}. */
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.ClusterFaults;
+
+/** Disturbs one group of any protocol. Threading: as {@link ClusterFaults}. */
 public interface GroupFaults {
 
     /**

@@ -1,6 +1,9 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.fault.kafka;
 
-/** Selects requests of clients to a schema registry, and disturbs them. Only the testkit implements it. Threading: as {@link Faults}. */
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestFaults;
+
+/** Selects requests of clients to a schema registry, and disturbs them. Threading: as {@link Faults}. */
 public interface SchemaRegistryRequestFaults extends RequestFaults<SchemaRegistryRequestFaults> {
 
     /**

@@ -1,6 +1,8 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.fault.kafka;
 
-/** Disturbs the producer of one transactional id at its coordinator. Only the testkit implements this interface. Threading: as {@link ClusterFaults}. */
+import io.embeddedcluster.fault.ClusterFaults;
+
+/** Disturbs the producer of one transactional id at its coordinator. Threading: as {@link ClusterFaults}. */
 public interface TransactionFaults {
 
     /**
