@@ -10,7 +10,7 @@ import io.embeddedcluster.jms.internal.bridge.QueueCounts;
 import io.embeddedcluster.jms.internal.catalog.BrokerFaults;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
-import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.internal.fault.ForwardingCluster;
 import io.embeddedcluster.world.ReplicaSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.embeddedcluster.jms;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.fault.ForwardingClusterFaults;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
 

@@ -1,7 +1,7 @@
 package io.embeddedcluster.jms;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.ForwardingRequestFaults;
+import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.jms.internal.wire.Destination;

@@ -10,7 +10,7 @@ import io.embeddedcluster.rabbitmq.internal.catalog.NodeFaults;
 import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
-import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.internal.fault.ForwardingCluster;
 import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.net.InetSocketAddress;

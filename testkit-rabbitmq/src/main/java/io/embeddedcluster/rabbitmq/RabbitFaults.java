@@ -2,7 +2,7 @@ package io.embeddedcluster.rabbitmq;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.ForwardingClusterFaults;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;

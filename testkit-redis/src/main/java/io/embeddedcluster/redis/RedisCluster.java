@@ -13,7 +13,7 @@ import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.internal.fault.ForwardingCluster;
 import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;

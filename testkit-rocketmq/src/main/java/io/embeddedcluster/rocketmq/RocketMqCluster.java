@@ -11,7 +11,7 @@ import io.embeddedcluster.rocketmq.internal.check.MessageText;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
-import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.internal.fault.ForwardingCluster;
 import io.embeddedcluster.world.ReplicaSet;
 import java.util.Comparator;
 import java.util.List;

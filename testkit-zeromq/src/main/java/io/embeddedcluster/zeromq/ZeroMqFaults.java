@@ -2,7 +2,7 @@ package io.embeddedcluster.zeromq;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.ForwardingClusterFaults;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;

@@ -3,7 +3,7 @@ package io.embeddedcluster.zeromq;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
-import io.embeddedcluster.world.ForwardingCluster;
+import io.embeddedcluster.internal.fault.ForwardingCluster;
 import io.embeddedcluster.zeromq.internal.catalog.SocketFaults;
 import io.embeddedcluster.zeromq.internal.engine.LinkPlan;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;

@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * The handle of a cluster of any system. It needs only an engine. The public handle of a system is a {@link io.embeddedcluster.world.ForwardingCluster} of this handle.
+ * The handle of a cluster of any system. It needs only an engine. The public handle of a system is a {@link ForwardingCluster} of this handle.
  *
  * <p>Threading: any thread but an event loop.
  */

@@ -1,9 +1,12 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestLog;
+import io.embeddedcluster.fault.RequestFaults;
 import java.time.Duration;
 
 /**
- * The faults that the requests of all systems have. The request faults of one system extend this class. Only the testkit extends it.
+ * The faults that the requests of all systems have. The request faults of one system extend this class.
  *
  * @param <S> the selection
  */

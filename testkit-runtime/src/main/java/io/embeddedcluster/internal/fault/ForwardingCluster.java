@@ -1,12 +1,14 @@
-package io.embeddedcluster.world;
+package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.world.Await;
+import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
 import java.util.List;
 
-/** The methods that the clusters of all systems have. The handle of one system extends this class. Only the testkit extends it. */
+/** The methods that the clusters of all systems have. The handle of one system extends this class. */
 public abstract class ForwardingCluster implements RunningCluster {
 
     private final RunningCluster cluster;

@@ -1,10 +1,19 @@
-package io.embeddedcluster.fault;
+package io.embeddedcluster.internal.fault;
 
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.Clients;
+import io.embeddedcluster.fault.CertificateFaults;
+import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.fault.ClockFaults;
+import io.embeddedcluster.fault.ClusterFaults;
+import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.fault.DiskFaults;
+import io.embeddedcluster.fault.FaultSchedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** The faults that the clusters of all systems have. The faults of one system extend this class. Only the testkit extends it. */
+/** The faults that the clusters of all systems have. The faults of one system extend this class. */
 public abstract class ForwardingClusterFaults implements ClusterFaults {
 
     private final ClusterFaults faults;
