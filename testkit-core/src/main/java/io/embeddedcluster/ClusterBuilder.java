@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.engine.kafka.ClientAccess;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread.
  */
-public final class ClusterBuilder {
+public final class ClusterBuilder extends BuilderWithDefaults {
 
     private int brokers = 1;
     private int firstBrokerId = 1;
@@ -34,14 +35,12 @@ public final class ClusterBuilder {
     private final Map<String, String> schemaRegistryConfig = new LinkedHashMap<>();
     private boolean hasHistory;
     private long seed;
-    private long defaultSeed;
     private int brokerPortBase;
     private int quorumPortBase;
     private final Map<String, Supplier<TopicSpec>> topics = new LinkedHashMap<>();
     private final Map<String, String> brokerConfig = new LinkedHashMap<>();
     private final Map<String, String> quorumConfig = new LinkedHashMap<>();
     private @Nullable String engine;
-    private Map<String, String> defaultSettings = Map.of();
 
     ClusterBuilder() {}
 
@@ -184,16 +183,6 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /**
-     * Sets the seed that the cluster uses if {@link #seed} is not called. This way, a whole test run can use the same seed.
-     *
-     * @param seed any number; 0, the default, chooses a random seed
-     */
-    public ClusterBuilder defaultSeed(long seed) {
-        defaultSeed = seed;
-        return this;
-    }
-
     /** Adds a topic. Each partition has 3 replicas, or one per broker if there are fewer than 3 brokers. */
     public ClusterBuilder topic(String name, int partitions) {
         TopicSpec topic = TopicSpec.of(name, partitions, 1);
@@ -263,8 +252,8 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /** {@return whether a node has a fixed port, so that only one such cluster can run at a time} */
-    public boolean hasFixedPorts() {
+    @Override
+    protected boolean hasFixedPorts() {
         return brokerPortBase != 0 || quorumPortBase != 0 || schemaRegistryConfig.containsKey("port");
     }
 
@@ -279,18 +268,8 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /**
-     * Sets settings of a whole test run, by the names of their system properties. A setting has priority over its system property.
-     *
-     * @param settings for example {@code embeddedcluster.engine}, for the case that {@link #engine} sets none
-     */
-    public ClusterBuilder defaultSettings(Map<String, String> settings) {
-        defaultSettings = Map.copyOf(settings);
-        return this;
-    }
-
     private String engineName() {
-        return engine != null ? engine : Engines.defaultName(defaultSettings);
+        return engine != null ? engine : Engines.defaultName(defaultSettings());
     }
 
     /**
@@ -333,16 +312,16 @@ public final class ClusterBuilder {
                 kafkaVersion,
                 new ClientAccess(security.name(), extraListeners, users, acls),
                 new RegistryPlan(hasSchemaRegistry, schemaRegistryConfig),
-                seed != 0 ? seed : defaultSeed,
+                seed != 0 ? seed : defaultSeed(),
                 brokerPortBase,
                 quorumPortBase);
-        boolean isRecorded = Engines.asksForHistory(defaultSettings) || hasHistory;
+        boolean isRecorded = Engines.asksForHistory(defaultSettings()) || hasHistory;
         if (isRecorded && !supports(EngineCapability.HISTORY)) {
             throw new IllegalArgumentException("history: true (expected: false, because only the engine "
                     + Engines.EMBEDDED + " records a history)");
         }
         try {
-            Cluster cluster = new Cluster(Engines.start(engineName(), plan, defaultSettings));
+            Cluster cluster = new Cluster(Engines.start(engineName(), plan, defaultSettings()));
             if (isRecorded) {
                 cluster.history().start();
             }

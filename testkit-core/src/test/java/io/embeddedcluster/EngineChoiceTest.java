@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.fixture.LimitedProvider;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -46,12 +47,12 @@ class EngineChoiceTest {
     void defaultSettingsHavePriorityOverSystemProperties() {
         System.setProperty(ENGINE, "unknown");
         System.setProperty(LimitedProvider.BROKERS, "2");
-        assertLimited(Cluster.builder().defaultSettings(Map.of(ENGINE, LIMITED, LimitedProvider.BROKERS, "3")), 3);
+        assertLimited(Builders.withDefaultSettings(Cluster.builder(), Map.of(ENGINE, LIMITED, LimitedProvider.BROKERS, "3")), 3);
     }
 
     @Test
     void builderHasPriorityOverDefaultSettings() {
-        assertLimited(Cluster.builder().engine(LIMITED).defaultSettings(Map.of(ENGINE, "unknown")), 1);
+        assertLimited(Builders.withDefaultSettings(Cluster.builder().engine(LIMITED), Map.of(ENGINE, "unknown")), 1);
     }
 
     @Test
@@ -65,7 +66,7 @@ class EngineChoiceTest {
     @Test
     void unknownSettingIsRefused() {
         assertRefused(
-                Cluster.builder().defaultSettings(Map.of("embeddedcluster.limited.broker", "3")),
+                Builders.withDefaultSettings(Cluster.builder(), Map.of("embeddedcluster.limited.broker", "3")),
                 "embeddedcluster.limited.broker is not a setting of an engine"
                         + " (expected: one of [embeddedcluster.limited.brokers, ");
     }

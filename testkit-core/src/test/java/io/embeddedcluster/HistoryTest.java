@@ -5,6 +5,7 @@ import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
@@ -403,8 +404,7 @@ class HistoryTest {
             assertThatThrownBy(() -> world.effects(" ")).hasMessageContaining("expected: a word such as shipped");
             assertThatThrownBy(() -> shipped.check().atLeastOnce("order"))
                     .hasMessageStartingWith("0 clusters have [order] ");
-            assertThatThrownBy(() -> recorded()
-                            .defaultSettings(Map.of("embeddedcluster.history", "yes"))
+            assertThatThrownBy(() -> Builders.withDefaultSettings(recorded(), Map.of("embeddedcluster.history", "yes"))
                             .start())
                     .hasMessage("embeddedcluster.history: \"yes\" (expected: true or false)");
             assertThatThrownBy(() -> recorded().engine("existing").start())

@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms;
 
+import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
@@ -13,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link JmsCluster#builder()} makes a builder. Threading: one thread. */
-public final class JmsClusterBuilder {
+public final class JmsClusterBuilder extends BuilderWithDefaults {
 
     private static final int MOST_PORT = 65_535;
 
@@ -24,7 +25,6 @@ public final class JmsClusterBuilder {
     private JmsBroker broker = JmsBroker.ARTEMIS;
     private int nodeCount = 1;
     private int port;
-    private Map<String, String> defaultSettings = Map.of();
     private boolean hasHistory;
     private long seed;
 
@@ -94,12 +94,6 @@ public final class JmsClusterBuilder {
         return this;
     }
 
-    /** Sets the settings of a run, such as {@code embeddedjms.artemis.home}. System properties and environment variables supply the other settings. */
-    public JmsClusterBuilder defaultSettings(Map<String, String> settings) {
-        defaultSettings = Map.copyOf(settings);
-        return this;
-    }
-
     /** Decides whether the nodes record the {@linkplain JmsCluster#history() history} of their clients from the start; false by default. */
     public JmsClusterBuilder history(boolean isRecorded) {
         hasHistory = isRecorded;
@@ -123,7 +117,7 @@ public final class JmsClusterBuilder {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         ClusterPlan plan = new ClusterPlan(
                 broker == JmsBroker.ARTEMIS, nodeCount, List.copyOf(queues), List.copyOf(topics), config, logins, port);
-        JmsEngine engine = JmsEngine.start(plan, seed, defaultSettings);
+        JmsEngine engine = JmsEngine.start(plan, seed, defaultSettings());
         if (isRecorded) {
             engine.history().start();
         }

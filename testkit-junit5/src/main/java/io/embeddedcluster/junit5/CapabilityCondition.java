@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
@@ -43,9 +44,9 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
                 .read(context::getConfigurationParameter)
                 .settings();
         if (request instanceof ClusterExtensionRequest own) {
-            return own.builder().defaultSettings(settings);
+            return Builders.withDefaultSettings(own.builder(), settings);
         }
-        ClusterBuilder builder = Cluster.builder().defaultSettings(settings);
+        ClusterBuilder builder = Builders.withDefaultSettings(Cluster.builder(), settings);
         return request instanceof ClusterRequest.Annotated<?, ?> annotated
                         && annotated.annotation() instanceof EmbeddedCluster cluster
                         && !cluster.engine().isEmpty()

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
@@ -21,7 +22,7 @@ record ClusterExtensionRequest(
 
     @Override
     public boolean hasFixedPorts() {
-        return builder.hasFixedPorts();
+        return Builders.hasFixedPorts(builder);
     }
 
     @Override
@@ -31,9 +32,9 @@ record ClusterExtensionRequest(
 
     @Override
     public StoredCluster<Cluster> start(ClusterDefaults defaults) {
+        Builders.setDefaultSeed(builder, defaults.seed());
         try {
-            return StoredCluster.of(builder.defaultSeed(defaults.seed())
-                    .defaultSettings(defaults.settings())
+            return StoredCluster.of(Builders.withDefaultSettings(builder, defaults.settings())
                     .start());
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(this + ": " + e.getMessage(), e);

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
@@ -58,9 +59,8 @@ public final class PropertyClusters
     @Override
     public SkipResult shouldBeSkipped(LifecycleContext context) {
         return Declaration.find(context)
-                .map(declared -> Cluster.builder()
-                        .engine(declared.spec().engine())
-                        .defaultSettings(declared.spec().settings()))
+                .map(declared -> Builders.withDefaultSettings(Cluster.builder()
+                        .engine(declared.spec().engine()), declared.spec().settings()))
                 .flatMap(engine ->
                         CapabilityCondition.reasonToSkip(Declaration.places(context).stream(), engine::supports))
                 .map(SkipResult::skip)

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq;
 
+import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link RabbitCluster#builder()} makes a builder. Threading: one thread. */
-public final class RabbitClusterBuilder {
+public final class RabbitClusterBuilder extends BuilderWithDefaults {
 
     private static final Log LOG = Log.of(RabbitClusterBuilder.class);
     private static final int MOST_PORT = 65_535;
@@ -49,7 +50,6 @@ public final class RabbitClusterBuilder {
     private int port;
     private int httpPort;
     private Optional<String> engine = Optional.empty();
-    private Map<String, String> defaultSettings = Map.of();
     private boolean hasHistory;
     private long seed;
 
@@ -211,12 +211,6 @@ public final class RabbitClusterBuilder {
         return this;
     }
 
-    /** Sets the settings of a run, such as {@code embeddedrabbit.engine}. System properties and environment variables supply the other settings. */
-    public RabbitClusterBuilder defaultSettings(Map<String, String> settings) {
-        defaultSettings = Map.copyOf(settings);
-        return this;
-    }
-
     /** Decides whether the nodes record the {@linkplain RabbitCluster#history() history} of their clients from the start; false by default. */
     public RabbitClusterBuilder history(boolean isRecorded) {
         hasHistory = isRecorded;
@@ -240,7 +234,7 @@ public final class RabbitClusterBuilder {
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
         ClusterPlan plan = plan();
         plan.warnings().forEach(LOG::warn);
-        if (engine.orElseGet(() -> EngineChoice.of(defaultSettings)).equals(EngineChoice.REAL)) {
+        if (engine.orElseGet(() -> EngineChoice.of(defaultSettings())).equals(EngineChoice.REAL)) {
             if (isRecorded) {
                 throw new IllegalArgumentException(
                         "history: true with the engine rabbitmq (expected: the engine embedded, which alone has it)");
@@ -250,7 +244,7 @@ public final class RabbitClusterBuilder {
                         (release.isPresent() ? "rabbitVersion" : "plugin")
                                 + " with the engine rabbitmq (expected: the engine embedded; a real node has the release of its program, and only the management plugin)");
             }
-            return RunningClusters.add(new RabbitCluster(RealRabbitEngine.start(plan, seed, defaultSettings)));
+            return RunningClusters.add(new RabbitCluster(RealRabbitEngine.start(plan, seed, defaultSettings())));
         }
         NodesEngine nodes = new NodesEngine(new LiveNodes(LiveNodes.seedFor(seed)), plan);
         if (isRecorded) {

@@ -187,11 +187,6 @@ public final class RedisCluster extends ForwardingCluster {
         return engine.history();
     }
 
-    /** {@return the {@link #history()} if the servers record it} */
-    public Optional<History> recordedHistory() {
-        return ClusterParts.of(this).recordedHistory();
-    }
-
     /** Starts these servers unless they run already. If all servers run then, waits until they serve all keys and the replicas have caught up. */
     public void restart(List<? extends ClusterNode> absent) {
         ClusterParts.of(this).target().restart(absent);

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -31,7 +32,7 @@ import java.util.TreeMap;
  *
  * <p>Threading: one thread.
  */
-public final class RedisClusterBuilder {
+public final class RedisClusterBuilder extends BuilderWithDefaults {
 
     /** The largest number of masters. */
     public static final int MAX_MASTERS = 16;
@@ -56,7 +57,6 @@ public final class RedisClusterBuilder {
     private boolean hasHistory;
     private long seed;
     private Optional<String> engine = Optional.empty();
-    private Map<String, String> defaultSettings = Map.of();
 
     RedisClusterBuilder() {}
 
@@ -218,12 +218,6 @@ public final class RedisClusterBuilder {
         return this;
     }
 
-    /** Sets the settings of a run, such as {@code embeddedredis.engine}. System properties and environment variables supply the other settings. */
-    public RedisClusterBuilder defaultSettings(Map<String, String> settings) {
-        defaultSettings = Map.copyOf(settings);
-        return this;
-    }
-
     /**
      * Starts the servers, and returns when they serve clients.
      *
@@ -233,7 +227,7 @@ public final class RedisClusterBuilder {
     public RedisCluster start() {
         SettingNames.check();
         boolean isRecorded = HistorySetting.isOn(Map.of()) || hasHistory;
-        boolean isReal = engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings))
+        boolean isReal = engine.orElseGet(() -> RedisProgram.defaultEngine(defaultSettings()))
                 .equals(RedisProgram.REAL);
         if (isCluster && (isReal || serverCount() > 1)) {
             config.keySet().stream()
@@ -268,7 +262,7 @@ public final class RedisClusterBuilder {
                     + " with the engine redis (expected: the engine embedded, which alone has it)");
         }
         ServerPlan plan = plan(new TreeMap<>(config));
-        return new RedisCluster(RealRedisEngine.start(RedisProgram.find(defaultSettings), plan));
+        return new RedisCluster(RealRedisEngine.start(RedisProgram.find(defaultSettings()), plan));
     }
 
     private int masterCount() {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.junit;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterSystem;
@@ -31,12 +32,11 @@ final class JmsSystem implements ClusterSystem<EmbeddedJms, JmsCluster> {
         @Override
         public JmsCluster start() {
             try {
-                JmsClusterBuilder builder = JmsCluster.builder()
+                JmsClusterBuilder builder = Builders.withDefaultSettings(JmsCluster.builder()
                         .broker(annotation.broker())
                         .nodes(annotation.nodes())
                         .seed(seed)
-                        .history(hasHistory)
-                        .defaultSettings(settings);
+                        .history(hasHistory), settings);
                 List.of(annotation.queues()).forEach(builder::queue);
                 List.of(annotation.topics()).forEach(builder::topic);
                 KeyValues.parse("config", annotation.config()).forEach(builder::config);

@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5.internal;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
@@ -83,7 +84,7 @@ public record KafkaClusterSpec(
     @Override
     public Cluster start() {
         try {
-            ClusterBuilder builder = Cluster.builder()
+            ClusterBuilder builder = Builders.withDefaultSettings(Cluster.builder()
                     .brokers(plan.brokers())
                     .firstBrokerId(plan.firstBrokerId())
                     .quorum(plan.quorum())
@@ -93,8 +94,7 @@ public record KafkaClusterSpec(
                     .schemaRegistry(plan.registry().isWanted())
                     .history(hasHistory)
                     .seed(plan.seed())
-                    .engine(engine)
-                    .defaultSettings(settings);
+                    .engine(engine), settings);
             if (plan.isQuorumOutside()) {
                 builder.quorumConnectString(plan.quorumConnectString());
             }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.junit;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterSystem;
@@ -32,13 +33,12 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
         @Override
         public RabbitCluster start() {
             try {
-                RabbitClusterBuilder builder = RabbitCluster.builder()
+                RabbitClusterBuilder builder = Builders.withDefaultSettings(RabbitCluster.builder()
                         .nodes(annotation.nodes())
                         .seed(seed)
                         .history(hasHistory)
                         .tls(annotation.tls())
-                        .skipUnsupported(annotation.skipUnsupported())
-                        .defaultSettings(settings);
+                        .skipUnsupported(annotation.skipUnsupported()), settings);
                 if (!annotation.rabbitVersion().isEmpty()) {
                     builder.rabbitVersion(annotation.rabbitVersion());
                 }

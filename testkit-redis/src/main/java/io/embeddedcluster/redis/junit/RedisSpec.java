@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.junit;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
@@ -58,7 +59,7 @@ record RedisSpec(EmbeddedRedis annotation, long seed, boolean hasHistory, Map<St
 
     private RedisClusterBuilder builder() {
         RedisClusterBuilder builder =
-                RedisCluster.builder().seed(seed).history(hasHistory).defaultSettings(settings);
+                Builders.withDefaultSettings(RedisCluster.builder().seed(seed).history(hasHistory), settings);
         if (!annotation.engine().isEmpty()) {
             builder.engine(annotation.engine());
         }

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.redis.AppendFsync;
@@ -117,7 +118,7 @@ class RealEngineTest {
 
     @Test
     void missingProgramAndHistoryAreRefused() {
-        assertThatThrownBy(real().defaultSettings(Map.of("embeddedredis.server", "nowhere"))::start)
+        assertThatThrownBy(Builders.withDefaultSettings(real(), Map.of("embeddedredis.server", "nowhere"))::start)
                 .hasMessageStartingWith("embeddedredis.server: nowhere (expected: ");
         assertThatThrownBy(real().history(true)::start).hasMessageStartingWith("history: true with the engine redis");
     }

@@ -3,6 +3,7 @@ package io.embeddedcluster.jms.internal.library;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.jms.JmsBroker;
 import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.JmsClusterBuilder;
@@ -27,9 +28,8 @@ class LibraryTest {
     Path home;
 
     private JmsClusterBuilder fromHome(JmsBroker broker) {
-        return JmsCluster.builder()
-                .broker(broker)
-                .defaultSettings(Map.of(Library.valueOf(broker.name()).homeSetting(), home.toString()));
+        return Builders.withDefaultSettings(JmsCluster.builder()
+                .broker(broker), Map.of(Library.valueOf(broker.name()).homeSetting(), home.toString()));
     }
 
     private void writeJar(String folder, String artifact, String version) throws IOException {

@@ -3,6 +3,7 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
@@ -121,9 +122,8 @@ class ExistingEngineTest {
         try (var out = Files.newBufferedWriter(file)) {
             client(password).store(out, null);
         }
-        return Cluster.builder()
-                .engine("existing")
-                .defaultSettings(Map.of("embeddedcluster.client.properties", file.toString()));
+        return Builders.withDefaultSettings(Cluster.builder()
+                .engine("existing"), Map.of("embeddedcluster.client.properties", file.toString()));
     }
 
     @Test
@@ -173,9 +173,8 @@ class ExistingEngineTest {
 
     @Test
     void messageNamesTheClusterThatDoesNotAnswer() {
-        ClusterBuilder builder = Cluster.builder()
-                .engine("existing")
-                .defaultSettings(Map.of("embeddedcluster.bootstrap.servers", "127.0.0.1:1"));
+        ClusterBuilder builder = Builders.withDefaultSettings(Cluster.builder()
+                .engine("existing"), Map.of("embeddedcluster.bootstrap.servers", "127.0.0.1:1"));
         assertThatThrownBy(builder::start)
                 .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("the cluster at 127.0.0.1:1 does not answer");

@@ -3,6 +3,7 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
@@ -158,10 +159,9 @@ class RealKafkaEngineTest {
                 .hasSize(3)
                 .containsOnly(Optional.of("committed"));
         assertThat(cluster.allRecords("bills")).hasSize(6);
-        try (Cluster existing = Cluster.builder()
+        try (Cluster existing = Builders.withDefaultSettings(Cluster.builder()
                 .engine("existing")
-                .brokers(3)
-                .defaultSettings(Map.of("embeddedcluster.bootstrap.servers", cluster.bootstrapServers()))
+                .brokers(3), Map.of("embeddedcluster.bootstrap.servers", cluster.bootstrapServers()))
                 .topic(TopicSpec.of("refunds", 1, 3))
                 .start()) {
             abortAndCommit(producer, "refunds", 1);

@@ -3,6 +3,7 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.EngineCapability;
@@ -142,9 +143,8 @@ class SecuredRealKafkaTest {
         client.setProperty("group.id", "audit");
         try (KafkaConsumer<String, String> consumer =
                         new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer());
-                Cluster existing = Cluster.builder()
-                        .engine("existing")
-                        .defaultSettings(Map.of(
+                Cluster existing = Builders.withDefaultSettings(Cluster.builder()
+                        .engine("existing"), Map.of(
                                 "embeddedcluster.client.properties",
                                 folder.resolve("client").toString()))
                         .start()) {
