@@ -23,7 +23,7 @@
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-runtime</artifactId>
     </dependency>
-    <!-- Projects for published versions get Kafka's module through this one. A project without Kafka can exclude it. -->
+    <!-- For Kafka, a project needs only this module. A project without Kafka can exclude it. -->
     <dependency>
       <groupId>io.embeddedcluster</groupId>
       <artifactId>testkit-junit5</artifactId>

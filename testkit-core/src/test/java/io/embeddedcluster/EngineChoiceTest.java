@@ -3,8 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.fixture.LimitedProvider;
+import io.embeddedcluster.internal.engine.Builders;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,9 @@ class EngineChoiceTest {
     void defaultSettingsHavePriorityOverSystemProperties() {
         System.setProperty(ENGINE, "unknown");
         System.setProperty(LimitedProvider.BROKERS, "2");
-        assertLimited(Builders.withDefaultSettings(Cluster.builder(), Map.of(ENGINE, LIMITED, LimitedProvider.BROKERS, "3")), 3);
+        assertLimited(
+                Builders.withDefaultSettings(Cluster.builder(), Map.of(ENGINE, LIMITED, LimitedProvider.BROKERS, "3")),
+                3);
     }
 
     @Test

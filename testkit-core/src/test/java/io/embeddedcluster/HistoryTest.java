@@ -5,13 +5,13 @@ import static io.embeddedcluster.fault.KafkaRequest.PRODUCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;

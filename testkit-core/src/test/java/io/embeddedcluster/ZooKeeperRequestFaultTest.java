@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.fault.SeenRequest;
 import io.embeddedcluster.fault.ZooKeeperError;
 import io.embeddedcluster.fault.ZooKeeperRequest;
+import io.embeddedcluster.fault.kafka.Faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

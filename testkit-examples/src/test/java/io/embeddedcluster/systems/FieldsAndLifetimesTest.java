@@ -5,7 +5,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.junit.ClusterSystem;
-import io.embeddedcluster.internal.junit.SystemExtension;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
@@ -150,7 +149,7 @@ class FieldsAndLifetimesTest {
     @Test
     void eachSystemReadsItsLifetime() {
         assertThat(Stream.of(Lifetimes.class.getAnnotations())
-                        .map(each -> lifetime(SystemExtension.systemOf(each.annotationType()), each)))
+                        .map(each -> lifetime(ClusterSystem.of(each.annotationType()), each)))
                 .containsExactly(
                         Lifetime.METHOD,
                         Lifetime.SHARED,

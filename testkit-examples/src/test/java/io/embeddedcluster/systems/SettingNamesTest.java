@@ -8,7 +8,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.config.SettingNames;
-import io.embeddedcluster.internal.junit.SystemExtension;
+import io.embeddedcluster.internal.junit.ClusterSystem;
 import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.junit.EmbeddedJms;
 import io.embeddedcluster.junit5.EmbeddedCluster;
@@ -60,8 +60,8 @@ class SettingNamesTest {
                         EmbeddedJms.class,
                         EmbeddedRocketMq.class,
                         EmbeddedZeroMq.class)
-                .forEach(annotation -> read.addAll(
-                        SystemExtension.systemOf(annotation).parameters().names()));
+                .forEach(annotation ->
+                        read.addAll(ClusterSystem.of(annotation).parameters().names()));
 
         assertThat(read).containsExactlyInAnyOrderElementsOf(SettingNames.ALL);
     }

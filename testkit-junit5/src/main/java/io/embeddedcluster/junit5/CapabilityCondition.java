@@ -1,18 +1,17 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
-import java.lang.reflect.AnnotatedElement;
+import io.embeddedcluster.junit5.internal.MissingCapabilities;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -67,24 +66,10 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     }
 
     private static Optional<String> reasonToSkip(ExtensionContext context, Predicate<EngineCapability> isSupported) {
-        return reasonToSkip(TestAnnotations.placesAround(context), isSupported);
-    }
-
-    /**
-     * Names the missing capabilities.
-     *
-     * @param places the test, its class and the enclosing classes, which may all have the annotation
-     * @return empty if no capability is missing
-     */
-    static Optional<String> reasonToSkip(
-            Stream<? extends AnnotatedElement> places, Predicate<EngineCapability> isSupported) {
-        String missing = places.flatMap(
-                        element -> AnnotationSupport.findAnnotation(element, RequiresCapability.class).stream())
-                .flatMap(annotation -> Stream.of(annotation.value()))
-                .distinct()
-                .filter(isSupported.negate())
-                .map(EngineCapability::name)
-                .collect(Collectors.joining(", "));
-        return missing.isEmpty() ? Optional.empty() : Optional.of("the cluster's engine lacks " + missing);
+        return MissingCapabilities.reasonToSkip(
+                TestAnnotations.placesAround(context)
+                        .flatMap(place -> AnnotationSupport.findAnnotation(place, RequiresCapability.class).stream())
+                        .flatMap(annotation -> Stream.of(annotation.value())),
+                isSupported);
     }
 }

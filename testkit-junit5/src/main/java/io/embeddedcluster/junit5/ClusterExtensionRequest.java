@@ -1,8 +1,8 @@
 package io.embeddedcluster.junit5;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
@@ -34,8 +34,8 @@ record ClusterExtensionRequest(
     public StoredCluster<Cluster> start(ClusterDefaults defaults) {
         Builders.setDefaultSeed(builder, defaults.seed());
         try {
-            return StoredCluster.of(Builders.withDefaultSettings(builder, defaults.settings())
-                    .start());
+            return StoredCluster.of(
+                    Builders.withDefaultSettings(builder, defaults.settings()).start());
         } catch (IllegalArgumentException e) {
             throw new ExtensionConfigurationException(this + ": " + e.getMessage(), e);
         }

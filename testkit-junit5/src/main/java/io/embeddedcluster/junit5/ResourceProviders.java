@@ -45,13 +45,6 @@ final class ResourceProviders {
         return BY_TYPE_NAME.keySet();
     }
 
-    /** {@return whether the parameter, as Java prints it, has a type that only our extension provides} */
-    static boolean isOfCluster(String parameter) {
-        return BY_TYPE_NAME.keySet().stream()
-                .filter(typeName -> !isClient(typeName))
-                .anyMatch(typeName -> List.of(parameter.split(" ", -1)).contains(typeName));
-    }
-
     /** {@return the provider for one of these types} */
     static ResourceProvider of(Class<?> type) {
         return Objects.requireNonNull(BY_TYPE_NAME.get(type.getName())).get();

@@ -1,7 +1,7 @@
 package io.embeddedcluster.rabbitmq;
 
-import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.config.SettingNames;
+import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;

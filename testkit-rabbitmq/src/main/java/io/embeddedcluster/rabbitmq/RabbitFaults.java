@@ -2,9 +2,9 @@ package io.embeddedcluster.rabbitmq;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 
 /** Injects faults into a RabbitMQ cluster. Threading: any thread but an event loop. */

@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.embeddedcluster.internal.engine.Builders;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.rabbitmq.junit.RabbitQueue;
 import java.net.InetAddress;
@@ -215,9 +215,9 @@ class RealNodeTest {
     @Test
     void programThatIsMissingOrEndsIsNamedWithItsSetting(@TempDir Path folder) throws Exception {
         Path program = folder.resolve("rabbitmq-server");
-        RabbitClusterBuilder builder = Builders.withDefaultSettings(RabbitCluster.builder()
-                .engine("rabbitmq")
-                .nodes(1), Map.of("embeddedrabbit.server", program.toString()));
+        RabbitClusterBuilder builder = Builders.withDefaultSettings(
+                RabbitCluster.builder().engine("rabbitmq").nodes(1),
+                Map.of("embeddedrabbit.server", program.toString()));
         assertThatThrownBy(builder::start)
                 .hasMessage("embeddedrabbit.server: " + program + " (expected: the path of rabbitmq-server)");
         Files.writeString(program, "#!/bin/sh\necho no Erlang\n");

@@ -1,8 +1,8 @@
 package io.embeddedcluster.redis;
 
-import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
+import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
 import io.embeddedcluster.redis.internal.command.AnnouncedAddress;

@@ -2,8 +2,8 @@ package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.redis.internal.command.CommandNames;

@@ -2,8 +2,8 @@ package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
-import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.redis.internal.catalog.ServerFaults;
 import io.embeddedcluster.redis.internal.engine.ServersEngine;
 import java.time.Duration;

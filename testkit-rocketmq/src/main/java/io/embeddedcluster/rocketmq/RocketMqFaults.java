@@ -1,9 +1,9 @@
 package io.embeddedcluster.rocketmq;
 
 import io.embeddedcluster.fault.ClusterNode;
-import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import java.util.List;
 
 /** Injects faults into a RocketMQ cluster. Threading: any thread but an event loop. */

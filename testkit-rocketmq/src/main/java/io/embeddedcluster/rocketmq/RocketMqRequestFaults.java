@@ -1,8 +1,8 @@
 package io.embeddedcluster.rocketmq;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.rocketmq.internal.connection.EdgeRequests;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;

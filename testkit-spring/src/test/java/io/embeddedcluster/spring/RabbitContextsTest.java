@@ -8,6 +8,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.rabbitmq.RabbitCluster;
 import io.embeddedcluster.rabbitmq.junit.EmbeddedRabbit;
 import io.embeddedcluster.spring.internal.bean.ClusterBeans;
+import io.embeddedcluster.spring.internal.system.RabbitConnection;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.embeddedcluster.sql;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.sql.internal.link.SqlMoment;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;

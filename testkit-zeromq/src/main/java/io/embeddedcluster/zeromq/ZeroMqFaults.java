@@ -2,10 +2,10 @@ package io.embeddedcluster.zeromq;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.EngineHandle;
+import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.zeromq.internal.message.MessageRules;
 
 /** Injects faults into a link between ZeroMQ sockets. Threading: any thread but an event loop. */

@@ -1,11 +1,11 @@
 package io.embeddedcluster.fault.kafka;
 
 import io.embeddedcluster.fault.BrokerBug;
-import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.ClusterFaults;
-import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.fault.Event;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
+import io.embeddedcluster.fault.FaultTarget;
 
 /**
  * Injects faults into a cluster of brokers and quorum nodes.

@@ -1,7 +1,7 @@
 package io.embeddedcluster.fault.kafka;
 
-import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.ClusterFaults;
+import io.embeddedcluster.fault.Fault;
 
 /** Disturbs one group of any protocol. Threading: as {@link ClusterFaults}. */
 public interface GroupFaults {

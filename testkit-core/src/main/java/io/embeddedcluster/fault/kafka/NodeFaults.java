@@ -1,12 +1,12 @@
 package io.embeddedcluster.fault.kafka;
 
-import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.Event;
-import io.embeddedcluster.fault.ZooKeeperRequest;
 import io.embeddedcluster.fault.CrashPoints;
+import io.embeddedcluster.fault.Event;
+import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.fault.SchemaRegistryRequest;
-import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.fault.ZooKeeperRequest;
 
 /**
  * Disturbs one node, or all nodes of a kind. Made by {@link Faults#on}. The faults on requests disturb only requests of clients, and not

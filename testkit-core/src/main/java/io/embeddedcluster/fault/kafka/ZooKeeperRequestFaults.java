@@ -1,8 +1,8 @@
 package io.embeddedcluster.fault.kafka;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.ZooKeeperError;
 import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.fault.ZooKeeperError;
 
 /**
  * Selects requests of ZooKeeper clients to quorum nodes, and disturbs them. If a connection is reset, before or after the request was

@@ -32,11 +32,13 @@ final class JmsSystem implements ClusterSystem<EmbeddedJms, JmsCluster> {
         @Override
         public JmsCluster start() {
             try {
-                JmsClusterBuilder builder = Builders.withDefaultSettings(JmsCluster.builder()
-                        .broker(annotation.broker())
-                        .nodes(annotation.nodes())
-                        .seed(seed)
-                        .history(hasHistory), settings);
+                JmsClusterBuilder builder = Builders.withDefaultSettings(
+                        JmsCluster.builder()
+                                .broker(annotation.broker())
+                                .nodes(annotation.nodes())
+                                .seed(seed)
+                                .history(hasHistory),
+                        settings);
                 List.of(annotation.queues()).forEach(builder::queue);
                 List.of(annotation.topics()).forEach(builder::topic);
                 KeyValues.parse("config", annotation.config()).forEach(builder::config);

@@ -1,12 +1,12 @@
 package io.embeddedcluster.junit5.internal;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
 import io.embeddedcluster.history.History;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.Engines;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
@@ -84,17 +84,19 @@ public record KafkaClusterSpec(
     @Override
     public Cluster start() {
         try {
-            ClusterBuilder builder = Builders.withDefaultSettings(Cluster.builder()
-                    .brokers(plan.brokers())
-                    .firstBrokerId(plan.firstBrokerId())
-                    .quorum(plan.quorum())
-                    .observers(plan.observers())
-                    .kafkaVersion(plan.kafkaVersion())
-                    .security(SecurityProtocol.valueOf(plan.access().protocol()))
-                    .schemaRegistry(plan.registry().isWanted())
-                    .history(hasHistory)
-                    .seed(plan.seed())
-                    .engine(engine), settings);
+            ClusterBuilder builder = Builders.withDefaultSettings(
+                    Cluster.builder()
+                            .brokers(plan.brokers())
+                            .firstBrokerId(plan.firstBrokerId())
+                            .quorum(plan.quorum())
+                            .observers(plan.observers())
+                            .kafkaVersion(plan.kafkaVersion())
+                            .security(SecurityProtocol.valueOf(plan.access().protocol()))
+                            .schemaRegistry(plan.registry().isWanted())
+                            .history(hasHistory)
+                            .seed(plan.seed())
+                            .engine(engine),
+                    settings);
             if (plan.isQuorumOutside()) {
                 builder.quorumConnectString(plan.quorumConnectString());
             }

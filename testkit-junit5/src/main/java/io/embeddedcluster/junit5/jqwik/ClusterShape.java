@@ -5,7 +5,7 @@ import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.TopicSpec;
 
 /**
- * The size of a cluster, for an application that must work on clusters of any size. jqwik chooses each number from 1 to {@value #MOST}.
+ * The size of a cluster, for an application that must work on clusters of any size. jqwik chooses each number from 1 to 3.
  *
  * @param brokers the number of brokers
  * @param quorum the number of quorum nodes
@@ -13,8 +13,6 @@ import io.embeddedcluster.TopicSpec;
  * @param replicationFactor the number of replicas of each partition, at most {@code brokers}
  */
 public record ClusterShape(int brokers, int quorum, int partitions, int replicationFactor) {
-
-    static final int MOST = 3;
 
     /** {@return a builder for such a cluster with these topics; the property starts the cluster and closes it} */
     public ClusterBuilder builder(String... topics) {

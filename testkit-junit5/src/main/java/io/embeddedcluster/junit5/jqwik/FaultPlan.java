@@ -9,15 +9,13 @@ import java.util.stream.Collectors;
 /**
  * A sequence of faults, as a value. {@code toString} returns the code that injects the same faults in any test.
  *
- * <p>jqwik chooses up to {@value #MOST_FAULTS} faults. If a property fails, jqwik removes faults from the plan as long as the property
+ * <p>jqwik chooses up to 4 faults. If a property fails, jqwik removes faults from the plan as long as the property
  * still fails. If the reported plan is empty, the faults are not the cause.
  *
  * @param seed selects the nodes that the faults disturb
  * @param faults the faults in their order
  */
 public record FaultPlan(long seed, List<FaultKind> faults) {
-
-    static final int MOST_FAULTS = 4;
 
     /** Copies the list. */
     public FaultPlan {

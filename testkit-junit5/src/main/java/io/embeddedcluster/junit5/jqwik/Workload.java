@@ -12,16 +12,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * The input of an application: the records of several transactions, of which some are aborted.
  *
- * <p>jqwik generates up to {@value #MOST_TRANSACTIONS} transactions with up to {@value #MOST_RECORDS} records each. It generates a record
+ * <p>jqwik generates up to 5 transactions with up to 10 records each. It generates a record
  * as it does for a parameter of the type {@code T}.
  *
  * @param <T> the application's own type for a record
  * @param transactions the transactions in their order
  */
 public record Workload<T>(List<Transaction<T>> transactions) {
-
-    static final int MOST_TRANSACTIONS = 5;
-    static final int MOST_RECORDS = 10;
 
     /**
      * One transaction. A consumer with {@code isolation.level=read_committed} sees either all its records or none.

@@ -33,12 +33,14 @@ final class RabbitSystem implements ClusterSystem<EmbeddedRabbit, RabbitCluster>
         @Override
         public RabbitCluster start() {
             try {
-                RabbitClusterBuilder builder = Builders.withDefaultSettings(RabbitCluster.builder()
-                        .nodes(annotation.nodes())
-                        .seed(seed)
-                        .history(hasHistory)
-                        .tls(annotation.tls())
-                        .skipUnsupported(annotation.skipUnsupported()), settings);
+                RabbitClusterBuilder builder = Builders.withDefaultSettings(
+                        RabbitCluster.builder()
+                                .nodes(annotation.nodes())
+                                .seed(seed)
+                                .history(hasHistory)
+                                .tls(annotation.tls())
+                                .skipUnsupported(annotation.skipUnsupported()),
+                        settings);
                 if (!annotation.rabbitVersion().isEmpty()) {
                     builder.rabbitVersion(annotation.rabbitVersion());
                 }

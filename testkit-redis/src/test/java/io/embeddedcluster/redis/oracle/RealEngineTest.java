@@ -3,9 +3,9 @@ package io.embeddedcluster.redis.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.redis.AppendFsync;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.redis.RedisClusterBuilder;

@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.fault;
 
-import io.embeddedcluster.world.Await;
-import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
+import io.embeddedcluster.world.Await;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 
 /** The methods that the clusters of all systems have. The handle of one system extends this class. */

@@ -1,14 +1,14 @@
 package io.embeddedcluster.internal.fault;
 
-import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.CertificateFaults;
-import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.fault.Clients;
 import io.embeddedcluster.fault.ClockFaults;
 import io.embeddedcluster.fault.ClusterFaults;
-import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.DiskFaults;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
+import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.fault.LinkFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.fault;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.fault.RequestFaults;
+import io.embeddedcluster.fault.RequestLog;
 import java.time.Duration;
 
 /**

@@ -8,8 +8,10 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Describes a system, such as Kafka, to the extension: its annotations, its configuration parameters, and what it injects. The
@@ -104,5 +106,11 @@ public interface ClusterSystem<A extends Annotation, C extends RunningCluster> {
     /** {@return more about the state of a cluster, for the report of a failed test; may be empty} */
     default String details(C cluster) {
         return "";
+    }
+
+    /** {@return the system whose extension an annotation names} */
+    static ClusterSystem<?, ?> of(Class<? extends Annotation> annotation) {
+        Class<?> extension = annotation.getAnnotation(ExtendWith.class).value()[0];
+        return ((SystemExtension) ReflectionSupport.newInstance(extension)).system;
     }
 }

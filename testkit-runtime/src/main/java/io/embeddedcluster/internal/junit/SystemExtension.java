@@ -1,19 +1,16 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.world.World;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Starts the cluster that a test asks for, and injects clients and handles into the test. Each system has a subclass, which the annotation of
@@ -32,12 +29,6 @@ public abstract class SystemExtension extends ClusterLifecycle
         markedFields = new ClusterFields(system);
         injector = new Injector(system);
         TestWorlds.register(system);
-    }
-
-    /** {@return the system whose extension an annotation names} */
-    public static ClusterSystem<?, ?> systemOf(Class<? extends Annotation> annotation) {
-        Class<?> extension = annotation.getAnnotation(ExtendWith.class).value()[0];
-        return ((SystemExtension) ReflectionSupport.newInstance(extension)).system;
     }
 
     /** Gives constructors and instance fields the context of the test, and so its own cluster if the test has one. */

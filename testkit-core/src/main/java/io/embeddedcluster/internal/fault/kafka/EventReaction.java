@@ -1,7 +1,5 @@
 package io.embeddedcluster.internal.fault.kafka;
 
-import io.embeddedcluster.internal.fault.EventWatch;
-import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.kafka.FaultsAtEvent;
@@ -9,6 +7,8 @@ import io.embeddedcluster.fault.kafka.Reaction;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
+import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.fault.EventWatch;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -19,8 +19,7 @@ import java.util.function.Function;
  *
  * @param faultsAt makes the argument of the action from the journal entry of the event
  */
-record EventReaction(
-        Engine engine, ActiveFaults active, Event event, Function<JournalEntry, FaultsAtEvent> faultsAt)
+record EventReaction(Engine engine, ActiveFaults active, Event event, Function<JournalEntry, FaultsAtEvent> faultsAt)
         implements Reaction {
 
     @Override

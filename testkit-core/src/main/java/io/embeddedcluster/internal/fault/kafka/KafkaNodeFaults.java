@@ -2,12 +2,12 @@ package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.fault.KafkaRequest;
-import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
 import io.embeddedcluster.fault.MessageFaults;
-import io.embeddedcluster.fault.kafka.NodeFaults;
 import io.embeddedcluster.fault.SchemaRegistryRequest;
-import io.embeddedcluster.fault.kafka.SchemaRegistryRequestFaults;
 import io.embeddedcluster.fault.ZooKeeperRequest;
+import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
+import io.embeddedcluster.fault.kafka.NodeFaults;
+import io.embeddedcluster.fault.kafka.SchemaRegistryRequestFaults;
 import io.embeddedcluster.fault.kafka.ZooKeeperRequestFaults;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;

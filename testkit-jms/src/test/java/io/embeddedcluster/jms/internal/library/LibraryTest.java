@@ -28,8 +28,9 @@ class LibraryTest {
     Path home;
 
     private JmsClusterBuilder fromHome(JmsBroker broker) {
-        return Builders.withDefaultSettings(JmsCluster.builder()
-                .broker(broker), Map.of(Library.valueOf(broker.name()).homeSetting(), home.toString()));
+        return Builders.withDefaultSettings(
+                JmsCluster.builder().broker(broker),
+                Map.of(Library.valueOf(broker.name()).homeSetting(), home.toString()));
     }
 
     private void writeJar(String folder, String artifact, String version) throws IOException {

@@ -1,6 +1,5 @@
 package io.embeddedcluster.rabbitmq.internal.real;
 
-import io.embeddedcluster.internal.engine.process.ProcessEngine;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.EngineException;
@@ -12,7 +11,7 @@ import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
-import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.internal.engine.process.ProcessEngine;
 import io.embeddedcluster.internal.engine.process.ProcessNodes;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
@@ -25,7 +24,6 @@ import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

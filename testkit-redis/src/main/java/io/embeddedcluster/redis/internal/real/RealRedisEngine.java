@@ -1,16 +1,14 @@
 package io.embeddedcluster.redis.internal.real;
 
-import io.embeddedcluster.internal.engine.process.ProcessEngine;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.InjectedFault;
-import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
-import io.embeddedcluster.internal.engine.process.PauseSignals;
+import io.embeddedcluster.internal.engine.process.ProcessEngine;
 import io.embeddedcluster.internal.engine.process.ProcessNodes;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.check.LossStory;
@@ -23,7 +21,6 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

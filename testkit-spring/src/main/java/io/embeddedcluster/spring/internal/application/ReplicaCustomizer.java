@@ -34,7 +34,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 record ReplicaCustomizer(
         ApplicationBeans first, String identityPrefix, Consumer<ConfigurableListableBeanFactory> beforeWork)
         implements ContextCustomizer {
-    private static final String PACKAGE_OF_CONNECTIONS = "io.embeddedcluster.spring";
+    private static final String PACKAGE_OF_CONNECTIONS = "io.embeddedcluster.spring.internal.system";
 
     /** These beans stand for a server, or create, fill or drop its tables. */
     private static final List<String> OF_SERVERS = List.of(

@@ -2,9 +2,9 @@ package io.embeddedcluster.parity.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.parity.client.OfferedVersions.Range;
 import io.embeddedcluster.parity.fixture.IsolatedClasses;
 import java.io.IOException;
@@ -45,8 +45,9 @@ class OlderKafkaParityTest {
     @Test
     void toolAndClientsSeeTheSameAsWithARealBroker() throws Exception {
         try (Cluster ensemble = Cluster.builder().brokers(0).quorum(1).start();
-                Cluster real = Builders.withDefaultSettings(withOrders()
-                        .engine("kafka"), Map.of("embeddedcluster.kafka.home", System.getProperty("kafka39.home")))
+                Cluster real = Builders.withDefaultSettings(
+                                withOrders().engine("kafka"),
+                                Map.of("embeddedcluster.kafka.home", System.getProperty("kafka39.home")))
                         .quorumConnectString(ensemble.quorumConnectString())
                         .start();
                 Cluster ours = withOrders().kafkaVersion("3.9").start()) {

@@ -3,12 +3,12 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.parity.fixture.RealKraft;
 import io.embeddedcluster.world.ClusterStateException;
 import java.io.IOException;
@@ -122,8 +122,8 @@ class ExistingEngineTest {
         try (var out = Files.newBufferedWriter(file)) {
             client(password).store(out, null);
         }
-        return Builders.withDefaultSettings(Cluster.builder()
-                .engine("existing"), Map.of("embeddedcluster.client.properties", file.toString()));
+        return Builders.withDefaultSettings(
+                Cluster.builder().engine("existing"), Map.of("embeddedcluster.client.properties", file.toString()));
     }
 
     @Test
@@ -173,8 +173,8 @@ class ExistingEngineTest {
 
     @Test
     void messageNamesTheClusterThatDoesNotAnswer() {
-        ClusterBuilder builder = Builders.withDefaultSettings(Cluster.builder()
-                .engine("existing"), Map.of("embeddedcluster.bootstrap.servers", "127.0.0.1:1"));
+        ClusterBuilder builder = Builders.withDefaultSettings(
+                Cluster.builder().engine("existing"), Map.of("embeddedcluster.bootstrap.servers", "127.0.0.1:1"));
         assertThatThrownBy(builder::start)
                 .isInstanceOf(ClusterStateException.class)
                 .hasMessageContaining("the cluster at 127.0.0.1:1 does not answer");

@@ -3,7 +3,6 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
@@ -12,6 +11,7 @@ import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.junit5.ClientConfig;
@@ -159,9 +159,9 @@ class RealKafkaEngineTest {
                 .hasSize(3)
                 .containsOnly(Optional.of("committed"));
         assertThat(cluster.allRecords("bills")).hasSize(6);
-        try (Cluster existing = Builders.withDefaultSettings(Cluster.builder()
-                .engine("existing")
-                .brokers(3), Map.of("embeddedcluster.bootstrap.servers", cluster.bootstrapServers()))
+        try (Cluster existing = Builders.withDefaultSettings(
+                        Cluster.builder().engine("existing").brokers(3),
+                        Map.of("embeddedcluster.bootstrap.servers", cluster.bootstrapServers()))
                 .topic(TopicSpec.of("refunds", 1, 3))
                 .start()) {
             abortAndCommit(producer, "refunds", 1);

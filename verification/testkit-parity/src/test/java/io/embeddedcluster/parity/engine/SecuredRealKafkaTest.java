@@ -3,12 +3,12 @@ package io.embeddedcluster.parity.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.CommittedRecord;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.SecurityProtocol;
 import io.embeddedcluster.TopicSpec;
+import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.internal.kafka.login.JaasConfig;
 import io.embeddedcluster.internal.kafka.login.SaslMechanism;
 import io.embeddedcluster.junit5.ClientConfig;
@@ -143,10 +143,11 @@ class SecuredRealKafkaTest {
         client.setProperty("group.id", "audit");
         try (KafkaConsumer<String, String> consumer =
                         new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer());
-                Cluster existing = Builders.withDefaultSettings(Cluster.builder()
-                        .engine("existing"), Map.of(
-                                "embeddedcluster.client.properties",
-                                folder.resolve("client").toString()))
+                Cluster existing = Builders.withDefaultSettings(
+                                Cluster.builder().engine("existing"),
+                                Map.of(
+                                        "embeddedcluster.client.properties",
+                                        folder.resolve("client").toString()))
                         .start()) {
             consumer.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)));
 

@@ -2,12 +2,12 @@ package io.embeddedcluster.parity.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.internal.engine.Builders;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.Session;
 import io.embeddedcluster.TopicSpec;
+import io.embeddedcluster.internal.engine.Builders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +32,9 @@ class RealKafkaOnOurQuorumTest {
     @BeforeEach
     void start() {
         ensemble = Cluster.builder().brokers(0).quorum(3).start();
-        kafka = Builders.withDefaultSettings(Cluster.builder()
-                .engine("kafka"), Map.of("embeddedcluster.kafka.home", System.getProperty("kafka39.home")))
+        kafka = Builders.withDefaultSettings(
+                        Cluster.builder().engine("kafka"),
+                        Map.of("embeddedcluster.kafka.home", System.getProperty("kafka39.home")))
                 .quorumConnectString(ensemble.quorumConnectString())
                 .brokers(3)
                 .topic(topic("orders"))
@@ -95,8 +96,9 @@ class RealKafkaOnOurQuorumTest {
 
     @Test
     void engineForExistingClustersRunsTestsOnTheseBrokers() throws Exception {
-        try (Cluster existing = Builders.withDefaultSettings(Cluster.builder()
-                        .engine("existing"), Map.of("embeddedcluster.bootstrap.servers", kafka.bootstrapServers()))
+        try (Cluster existing = Builders.withDefaultSettings(
+                                Cluster.builder().engine("existing"),
+                                Map.of("embeddedcluster.bootstrap.servers", kafka.bootstrapServers()))
                         .brokers(3)
                         .topic("bills", PARTITIONS)
                         .start();
