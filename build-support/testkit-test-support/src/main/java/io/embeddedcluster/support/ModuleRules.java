@@ -3,6 +3,7 @@ package io.embeddedcluster.support;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethod;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.dependOnClassesThat;
@@ -20,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -73,6 +75,9 @@ public abstract class ModuleRules {
     private static final int MOST_FILES_OF_A_PACKAGE = 50;
     private static final DescribedPredicate<JavaClass> PRIVATE_LIBRARIES =
             resideInAnyPackage("..io.netty..", "..com.google.gson..", "..com.google.re2j..", "..org.objectweb.asm..");
+    private static final DescribedPredicate<JavaClass> INTERNAL = resideInAPackage("io.embeddedcluster..internal..");
+    private static final DescribedPredicate<JavaClass> API =
+            DescribedPredicate.not(INTERNAL).and(modifier(JavaModifier.PUBLIC));
     private static final Pattern RECORDED_KIND =
             Pattern.compile("record(?:ByTest)?\\(\\s*(?:[\\w.()\"]+,\\s*)?\"(?!cluster\")([a-z-]+)\",");
 
@@ -292,31 +297,34 @@ public abstract class ModuleRules {
                 .check(code);
     }
 
-    /** The Javadoc of a public class leaves out what the class inherits from an internal class. */
     @Test
     final void userSeesNeitherPrivateLibrariesNorInternals() {
-        DescribedPredicate<JavaClass> internal = resideInAPackage("..internal..");
         members()
                 .that()
-                .areDeclaredInClassesThat(DescribedPredicate.not(internal))
-                .and()
-                .areDeclaredInClassesThat()
-                .arePublic()
+                .areDeclaredInClassesThat(API)
                 .should(showOnlyWhatIsPublic())
                 .allowEmptyShould(true)
                 .check(code);
-        assertThat(code.stream()
-                        .filter(each -> !internal.test(each)
-                                && each.getModifiers().contains(JavaModifier.PUBLIC)
-                                && !isForJUnit(each)))
-                .noneMatch(each -> each.getAllRawSuperclasses().stream()
-                        .anyMatch(above -> above.getName().startsWith(ROOT) && internal.test(above)));
     }
 
-    /** Only JUnit calls the methods that an extension inherits. */
-    private static boolean isForJUnit(JavaClass each) {
-        return each.isAssignableTo("org.junit.jupiter.api.extension.Extension")
-                || each.isAssignableTo("io.embeddedcluster.internal.junit.ClusterOwner");
+    /** An IDE offers each inherited method. If a type of the API or of a library declares the method too, it has Javadoc and names no internal type. */
+    @Test
+    final void userInheritsNoInternalMethod() {
+        assertThat(code.that(API).stream()
+                        .flatMap(type -> type.getAllMethods().stream()
+                                .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+                                .filter(method -> type.getAllClassesSelfIsAssignableTo().stream()
+                                        .filter(API)
+                                        .noneMatch(above -> declares(above, method)))
+                                .map(method -> type.getName() + " inherits " + method.getFullName())))
+                .isEmpty();
+    }
+
+    private static boolean declares(JavaClass type, JavaMethod method) {
+        return type.getMethods().stream()
+                .anyMatch(own -> own.getName().equals(method.getName())
+                        && own.getRawParameterTypes().equals(method.getRawParameterTypes())
+                        && (own.equals(method) || !INTERNAL.test(method.getRawReturnType())));
     }
 
     @Test
@@ -415,8 +423,7 @@ public abstract class ModuleRules {
                         || member.getModifiers().contains(JavaModifier.PROTECTED);
                 if (seen) {
                     typesOf(member)
-                            .filter(shown -> PRIVATE_LIBRARIES.test(shown)
-                                    || shown.getPackageName().matches("io\\.embeddedcluster.*\\.internal(\\..*)?"))
+                            .filter(PRIVATE_LIBRARIES.or(INTERNAL))
                             .forEach(shown -> events.add(SimpleConditionEvent.violated(
                                     member, member.getFullName() + " shows " + shown.getFullName())));
                 }

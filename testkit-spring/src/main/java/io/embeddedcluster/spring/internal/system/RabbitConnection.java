@@ -28,7 +28,7 @@ import org.springframework.util.ReflectionUtils;
  * Puts the cluster into Spring Boot's {@code RabbitProperties} after they are bound, and Spring Boot makes its {@code RabbitConnectionDetails} from them.
  * Our own bean of that type would not be enough: the properties can still switch TLS on, and before Spring Boot 3.5 only they can do so.
  */
-record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitCluster> cluster)
+public record RabbitConnection(ConfigurableEnvironment environment, Supplier<RabbitCluster> cluster)
         implements BeanPostProcessor {
     static final String ADDRESSES = "spring.rabbitmq.addresses";
 
