@@ -140,6 +140,7 @@
 
     <!-- The profiles "lint" and "release" name a phase. -->
     <javadoc.phase>none</javadoc.phase>
+    <empty.javadoc.phase>none</empty.javadoc.phase>
 
     <!-- Switched off where the tests run against a newer JUnit, whose deprecations are not ours to mend. -->
     <build.failOnWarning>true</build.failOnWarning>
@@ -462,6 +463,22 @@
           <configuration>
             <classesDirectory>${published.classes}</classesDirectory>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Maven Central demands this jar also from a module without public types. Such a module sets the phase. -->
+              <id>empty-javadoc</id>
+              <phase>${empty.javadoc.phase}</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+              <configuration>
+                <classifier>javadoc</classifier>
+                <includes>
+                  <include>META-INF/NOTICE</include>
+                </includes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <!-- The stand-alone program, beside the library and not in its place: neither the library's jar nor its POM changes. -->

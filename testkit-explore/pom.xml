@@ -13,6 +13,7 @@
   <description>Repeats a test under faults, and finds the bugs of its application. The module of each system brings it.</description>
 
   <properties>
+    <empty.javadoc.phase>verify</empty.javadoc.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
     <published.classes>${project.build.directory}/linked-classes</published.classes>
   </properties>
@@ -147,10 +148,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

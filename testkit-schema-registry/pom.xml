@@ -16,6 +16,7 @@
   <description>A schema registry for Avro, Protobuf and JSON Schema, as a node of the Kafka cluster.</description>
 
   <properties>
+    <empty.javadoc.phase>verify</empty.javadoc.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
     <module.name>io.embeddedcluster.registry</module.name>
     <bundle.resources>${project.build.directory}/generated-resources</bundle.resources>
@@ -201,26 +202,6 @@
         <configuration>
           <skip>true</skip>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Maven Central demands this jar also from a module without an API. -->
-            <id>javadoc</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>javadoc</classifier>
-              <includes>
-                <include>META-INF/NOTICE</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

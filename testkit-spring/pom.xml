@@ -13,6 +13,7 @@
   <description>Connects the application of a Spring Boot test with the cluster of that test.</description>
 
   <properties>
+    <empty.javadoc.phase>verify</empty.javadoc.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
     <published.classes>${project.build.directory}/linked-classes</published.classes>
     <kafka.client.version>${spring.kafka.client.version}</kafka.client.version>
@@ -253,10 +254,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -12,6 +12,7 @@ import io.embeddedcluster.jms.internal.catalog.BrokerFaults;
 import io.embeddedcluster.jms.internal.engine.JmsEngine;
 import io.embeddedcluster.jms.internal.engine.JmsUrls;
 import io.embeddedcluster.world.ReplicaSet;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ import java.util.Optional;
  *
  * <p>Threading: any thread.
  */
-public final class JmsCluster extends ForwardingCluster {
+public final class JmsCluster extends ForwardingCluster implements RunningCluster {
 
     private final JmsEngine engine;
     private final JmsFaults faults;

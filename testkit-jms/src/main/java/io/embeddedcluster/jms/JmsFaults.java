@@ -1,12 +1,13 @@
 package io.embeddedcluster.jms;
 
+import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
 import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 
 /** Injects faults into Artemis or ActiveMQ Classic. Threading: any thread but an event loop. */
-public final class JmsFaults extends ForwardingClusterFaults {
+public final class JmsFaults extends ForwardingClusterFaults implements ClusterFaults {
 
     private final EngineHandle handle;
 

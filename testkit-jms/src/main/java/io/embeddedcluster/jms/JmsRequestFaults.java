@@ -1,13 +1,15 @@
 package io.embeddedcluster.jms;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.jms.internal.wire.Destination;
 
 /** Injects faults into one kind of request. Immutable. Threading: any thread but an event loop. */
-public final class JmsRequestFaults extends ForwardingRequestFaults<JmsRequestFaults> {
+public final class JmsRequestFaults extends ForwardingRequestFaults<JmsRequestFaults>
+        implements RequestFaults<JmsRequestFaults> {
 
     private final RequestInjector.Plain requests;
     private final JmsRequest kind;

@@ -12,6 +12,7 @@ import io.embeddedcluster.rabbitmq.internal.engine.QueueFacts;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.world.ReplicaSet;
+import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>Threading: any thread.
  */
-public final class RabbitCluster extends ForwardingCluster {
+public final class RabbitCluster extends ForwardingCluster implements RunningCluster {
 
     private final RabbitEngine engine;
     private final RabbitFaults faults;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq;
 
+import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.fault.EngineHandle;
@@ -8,7 +9,7 @@ import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.rabbitmq.internal.engine.RabbitEngine;
 
 /** Injects faults into a RabbitMQ cluster. Threading: any thread but an event loop. */
-public final class RabbitFaults extends ForwardingClusterFaults {
+public final class RabbitFaults extends ForwardingClusterFaults implements ClusterFaults {
 
     private final RabbitEngine engine;
     private final EngineHandle handle;

@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
@@ -8,7 +9,8 @@ import io.embeddedcluster.rabbitmq.internal.catalog.NodeFaults;
 import io.embeddedcluster.rabbitmq.internal.channel.Subjects;
 
 /** Injects faults into one kind of request. Immutable. Threading: any thread but an event loop. */
-public final class RabbitRequestFaults extends ForwardingRequestFaults<RabbitRequestFaults> {
+public final class RabbitRequestFaults extends ForwardingRequestFaults<RabbitRequestFaults>
+        implements RequestFaults<RabbitRequestFaults> {
 
     private final RequestInjector.Plain requests;
     private final RabbitRequest kind;

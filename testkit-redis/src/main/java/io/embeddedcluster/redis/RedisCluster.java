@@ -15,6 +15,7 @@ import io.embeddedcluster.redis.internal.engine.Topology;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.world.ReplicaSet;
+import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
  *
  * <p>Threading: any thread.
  */
-public final class RedisCluster extends ForwardingCluster {
+public final class RedisCluster extends ForwardingCluster implements RunningCluster {
 
     private final ServersEngine engine;
     private final RedisFaults faults;

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
@@ -14,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Injects faults into the requests of one command. Immutable. Threading: any thread but an event loop. */
-public final class RedisCommandFaults extends ForwardingRequestFaults<RedisCommandFaults> {
+public final class RedisCommandFaults extends ForwardingRequestFaults<RedisCommandFaults>
+        implements RequestFaults<RedisCommandFaults> {
 
     private final RequestInjector.Plain requests;
     private final String command;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.internal.fault.EngineHandle;
@@ -10,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Injects faults into Redis servers. Threading: any thread but an event loop. */
-public final class RedisFaults extends ForwardingClusterFaults {
+public final class RedisFaults extends ForwardingClusterFaults implements ClusterFaults {
 
     private final ServersEngine engine;
     private final EngineHandle handle;

@@ -13,6 +13,7 @@ import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.world.ReplicaSet;
+import io.embeddedcluster.world.RunningCluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  *
  * <p>Threading: any thread.
  */
-public final class RocketMqCluster extends ForwardingCluster {
+public final class RocketMqCluster extends ForwardingCluster implements RunningCluster {
 
     private final RocketMqEngine engine;
     private final RocketMqFaults faults;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq;
 
+import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
@@ -7,7 +8,7 @@ import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import java.util.List;
 
 /** Injects faults into a RocketMQ cluster. Threading: any thread but an event loop. */
-public final class RocketMqFaults extends ForwardingClusterFaults {
+public final class RocketMqFaults extends ForwardingClusterFaults implements ClusterFaults {
 
     private final EngineHandle handle;
     private final List<ClusterNode> nameServers;

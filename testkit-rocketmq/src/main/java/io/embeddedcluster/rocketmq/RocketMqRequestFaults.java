@@ -1,6 +1,7 @@
 package io.embeddedcluster.rocketmq;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestInjector;
@@ -9,7 +10,8 @@ import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.util.function.Predicate;
 
 /** Injects faults into one kind of request. Immutable. Threading: any thread but an event loop. */
-public final class RocketMqRequestFaults extends ForwardingRequestFaults<RocketMqRequestFaults> {
+public final class RocketMqRequestFaults extends ForwardingRequestFaults<RocketMqRequestFaults>
+        implements RequestFaults<RocketMqRequestFaults> {
 
     private final RequestInjector.Plain requests;
     private final RocketMqRequest kind;

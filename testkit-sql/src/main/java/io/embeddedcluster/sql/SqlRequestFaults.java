@@ -1,6 +1,7 @@
 package io.embeddedcluster.sql;
 
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.fault.ForwardingRequestFaults;
 import io.embeddedcluster.internal.fault.RequestInjector;
@@ -12,7 +13,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Injects faults into statements or commits. Immutable. Threading: any thread but an event loop. */
-public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFaults> {
+public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFaults>
+        implements RequestFaults<SqlRequestFaults> {
 
     private static final Pattern NAME = Pattern.compile(
             "(?i)(INSERT|MERGE|COPY)( into [^.,]+)?|(SELECT|DELETE)( from [^.,]+)?|(UPDATE|TRUNCATE)( [^.,]+)?|(SELECT|CALL|DO)( [^.,]+\\(\\))?|DO block");

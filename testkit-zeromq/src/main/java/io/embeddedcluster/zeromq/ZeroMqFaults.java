@@ -1,5 +1,6 @@
 package io.embeddedcluster.zeromq;
 
+import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.LinkFaults;
@@ -9,7 +10,7 @@ import io.embeddedcluster.internal.fault.ForwardingClusterFaults;
 import io.embeddedcluster.zeromq.internal.message.MessageRules;
 
 /** Injects faults into a link between ZeroMQ sockets. Threading: any thread but an event loop. */
-public final class ZeroMqFaults extends ForwardingClusterFaults {
+public final class ZeroMqFaults extends ForwardingClusterFaults implements ClusterFaults {
     private final ClusterNode node;
     private final MessageRules rules;
     private final ActiveFaults active;

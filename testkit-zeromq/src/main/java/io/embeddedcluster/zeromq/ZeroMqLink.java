@@ -4,6 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.ForwardingCluster;
+import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.zeromq.internal.catalog.SocketFaults;
 import io.embeddedcluster.zeromq.internal.engine.LinkPlan;
 import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
@@ -15,7 +16,7 @@ import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
  *
  * <p>Threading: any thread but an event loop, several at a time.
  */
-public final class ZeroMqLink extends ForwardingCluster {
+public final class ZeroMqLink extends ForwardingCluster implements RunningCluster {
     private final ZeroMqEngine engine;
     private final ZeroMqFaults faults;
 

@@ -327,6 +327,17 @@ public abstract class ModuleRules {
                         && (own.equals(method) || !INTERNAL.test(method.getRawReturnType())));
     }
 
+    /** Otherwise its Javadoc has no link to the methods that it inherits. */
+    @Test
+    final void publicClassRepeatsTheInterfacesOfItsInternalSuperclass() {
+        code.that(API)
+                .forEach(type -> type.getRawSuperclass()
+                        .filter(INTERNAL)
+                        .ifPresent(above -> assertThat(above.getRawInterfaces())
+                                .as("interfaces that %s must repeat", type.getName())
+                                .allMatch(type.getRawInterfaces()::contains)));
+    }
+
     @Test
     final void noFileAndNoPackageIsTooLarge() throws IOException {
         for (Path source : sources()) {
