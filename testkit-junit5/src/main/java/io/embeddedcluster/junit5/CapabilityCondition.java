@@ -27,7 +27,7 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     /** Asks the engine before the cluster starts. The runs of a {@link ClusterTemplate} may have different engines. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        Optional<ClusterDeclaration<Cluster>> declaration = ClusterRuns.haveOwnClusters(context)
+        Optional<ClusterDeclaration<Cluster>> declaration = ClusterTemplateProvider.haveOwnClusters(context)
                 ? Optional.empty()
                 : ClusterDeclaration.find(KafkaSystem.INSTANCE, context);
         return declaration

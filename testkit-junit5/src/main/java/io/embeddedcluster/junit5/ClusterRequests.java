@@ -28,7 +28,7 @@ final class ClusterRequests {
         List<ClusterRequest<Cluster>> requests = new ArrayList<>();
         KafkaSystem.INSTANCE
                 .annotatedAt(place)
-                .or(() -> ClusterRuns.clusterOf(place)
+                .or(() -> ClusterTemplateProvider.clusterOf(place)
                         .map(annotation -> new ClusterRequest.Annotated<>(
                                 KafkaSystem.INSTANCE, annotation.value(), annotation.toString())))
                 .ifPresent(requests::add);

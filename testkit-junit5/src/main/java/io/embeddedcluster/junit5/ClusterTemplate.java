@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @TestTemplate
-@ExtendWith({ClusterRuns.class, EmbeddedClusterExtension.class})
+@ExtendWith({ClusterTemplateProvider.class, EmbeddedClusterExtension.class})
 public @interface ClusterTemplate {
 
     /** {@return the clusters, at least one} */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.internal.report.Run.Lane;
+import io.embeddedcluster.internal.report.PageFacts.Lane;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,9 +13,9 @@ class LanesTest {
     private final StagedCluster cluster = new StagedCluster();
 
     /** {@return the run, which ends after 100 ms} */
-    private Run run() {
+    private PageFacts run() {
         cluster.endAt(100);
-        return new RunReader(cluster).read("", "", 0);
+        return new PageFactsReader(cluster).read("", "", 0);
     }
 
     private static List<String> told(List<Span> spans) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.history.Operation;
-import io.embeddedcluster.internal.explore.summary.Album;
+import io.embeddedcluster.internal.explore.summary.CasePictures;
 import io.embeddedcluster.internal.explore.summary.Grid;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -120,12 +120,12 @@ class ReportInBrowserTest {
     }
 
     private void openExploration(List<Grid.Case> cases) throws IOException {
-        Album album = new Album(Picture.withoutFaults("a test", new LostOrder(false)));
-        album.add("lose-answer 2", Picture.ofCase("lose-answer 2", new LostOrder(true), "too few", 0), false, true);
-        album.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), "", 0), true, false);
+        CasePictures pictures = new CasePictures(Picture.withoutFaults("a test", new LostOrder(false)));
+        pictures.add("lose-answer 2", Picture.ofCase("lose-answer 2", new LostOrder(true), "too few", 0), false, true);
+        pictures.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), "", 0), true, false);
         Path page = PAGE.resolveSibling("explored.html");
         try (OutputStream out = Files.newOutputStream(page)) {
-            new Grid("a test", "", "Result: 1 find.", List.of("Not tried at all: kills."), cases).write(album, out);
+            new Grid("a test", "", "Result: 1 find.", List.of("Not tried at all: kills."), cases).write(pictures, out);
         }
         browser.open(page.toUri().toString());
         awaitDrawn();

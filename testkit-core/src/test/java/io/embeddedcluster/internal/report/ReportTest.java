@@ -107,18 +107,18 @@ class ReportTest {
         for (int index = 0; index < 500_000; index++) {
             cluster.operations.add(effect("", index * 1_000L));
         }
-        assertThat(new RunReader(cluster).read("", "", 0).notes())
+        assertThat(new PageFactsReader(cluster).read("", "", 0).notes())
                 .containsExactly("The page has 200,000 of 500,000 operations: those from 300.000 s to 499.999 s.");
 
         cluster.findings.add(new Finding("lost", Finding.Status.BROKEN, "", "", "", 0, 150_000_000, List.of()));
-        Run run = new RunReader(cluster).read("", "", 0);
+        PageFacts run = new PageFactsReader(cluster).read("", "", 0);
 
-        assertThat(run.operations().details().size()).isEqualTo(RunReader.MAX_OPERATIONS);
+        assertThat(run.operations().details().size()).isEqualTo(PageFactsReader.MAX_OPERATIONS);
         assertThat(run.notes()).singleElement().asString().endsWith("from 50.000 s to 249.999 s.");
     }
 
     private static List<String> hits(StagedCluster cluster) {
-        return new RunReader(cluster)
+        return new PageFactsReader(cluster)
                 .read("", "", 0).faults().stream()
                         .filter(span -> span.kind() == Span.Kind.HIT)
                         .map(span -> span.label() + " " + span.beginMicros())
@@ -133,7 +133,7 @@ class ReportTest {
 
         assertThat(hits(waiting)).isEmpty();
         assertThat(hits(new LostOrder(true))).containsExactly("lose-answer at ACK 70000");
-        assertThat(new RunReader(new LostOrder(true))
+        assertThat(new PageFactsReader(new LostOrder(true))
                         .read("", "", 0)
                         .faults()
                         .get(0)
@@ -160,7 +160,7 @@ class ReportTest {
         }
         cluster.at(4_000, "cluster", "fault-fired", LostOrder.HIT);
 
-        assertThat(new RunReader(cluster, RunReader.Depth.PASSED_CASE)
+        assertThat(new PageFactsReader(cluster, PageFactsReader.Depth.PASSED_CASE)
                         .read("", "", 0)
                         .notes())
                 .containsExactly("The page has 3,000 of 10,000 operations: those from 2.500 s to 5.499 s.");
@@ -172,7 +172,7 @@ class ReportTest {
         cluster.findings.add(new Finding("earlier", Finding.Status.BROKEN, "", "", "", 0, 9, List.of()));
         cluster.findings.add(new Finding("own", Finding.Status.ALLOWED, "", "", "", 0, 10, List.of()));
 
-        assertThat(new RunReader(cluster).read("", "", 10).findings())
+        assertThat(new PageFactsReader(cluster).read("", "", 10).findings())
                 .extracting(Finding::name)
                 .containsExactly("own");
     }
@@ -183,7 +183,7 @@ class ReportTest {
         for (int index = 0; index < EventJournal.CAPACITY + 3; index++) {
             cluster.at(index, "broker-1", "isr-changed", "");
         }
-        assertThat(new RunReader(cluster).read("", "", 0).notes())
+        assertThat(new PageFactsReader(cluster).read("", "", 0).notes())
                 .singleElement()
                 .asString()
                 .startsWith("The journal has dropped 3 old entries");

@@ -30,7 +30,7 @@ final class CaseStory {
         FaultRun run = FaultRun.first(
                 planned,
                 search.baselines(),
-                search.album().wantsPassed(),
+                search.pictures().wantsPassed(),
                 search.spec().records().isPresent());
         firstRun = search.runs().begin(way.runner(), run);
     }

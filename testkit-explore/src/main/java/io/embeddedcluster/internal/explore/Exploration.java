@@ -9,14 +9,14 @@ import io.embeddedcluster.internal.explore.plan.agenda.Agenda;
 import io.embeddedcluster.internal.explore.plan.agenda.EarlierResults;
 import io.embeddedcluster.internal.explore.plan.agenda.Selection;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
-import io.embeddedcluster.internal.explore.run.CallRun;
+import io.embeddedcluster.internal.explore.run.CallStatesRun;
+import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.Runner;
-import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.way.Calibration;
 import io.embeddedcluster.internal.explore.run.way.Way;
 import io.embeddedcluster.internal.explore.run.way.Workers;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
-import io.embeddedcluster.internal.explore.summary.Album;
+import io.embeddedcluster.internal.explore.summary.CasePictures;
 import io.embeddedcluster.internal.explore.summary.Explored;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.explore.summary.Summary;
@@ -61,7 +61,7 @@ public record Exploration(
 
     private Optional<Explored> run(String title) {
         long beginNanos = System.nanoTime();
-        Runs runs = new Runs(own, spec.seed(), spec.outside());
+        Dispatcher runs = new Dispatcher(own, spec.seed(), spec.outside());
         try (ProgressLines lines = new ProgressLines(spec.test(), ProgressLines.interval(System.getenv()), progress)) {
             return new Calibration(new Way.Jvms(runs, own, workers, spec.endsAtFirstFind()), spec.parallelism(), title)
                     .run()
@@ -73,7 +73,7 @@ public record Exploration(
     }
 
     private Explored explore(
-            Calibration.Calibrated calibrated, Runs runs, ProgressLines lines, Supplier<Duration> clock) {
+            Calibration.Calibrated calibrated, Dispatcher runs, ProgressLines lines, Supplier<Duration> clock) {
         Way way = calibrated.way();
         Optional<String> warning = calibrated.stores().warning();
         Plan whole = Plan.of(calibrated.baselines(), spec.except(), way.timing());
@@ -88,15 +88,15 @@ public record Exploration(
         progress.accept("Exploring " + spec.test() + ": " + way.words() + ", for up to " + limit.toSeconds() + " s");
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
         Baselines baselines = way.rehearse(calibrated.baselines())
-                .with(CallRun.observe(runs, way.runner(), calibrated.baselines(), way.width() > 1));
+                .with(CallStatesRun.observe(runs, way.runner(), calibrated.baselines(), way.width() > 1));
         if (!calibrated.hasOtherStore()) {
             way.keepContexts();
         }
 
         Agenda agenda = new Agenda(selection.plan(), earlier.beside(suite.others()), runs.seed(), selection::wantsPair);
-        Album album = new Album(calibrated.second().page());
+        CasePictures pictures = new CasePictures(calibrated.second().page());
         SearchParts parts =
-                new SearchParts(spec, suite, way, runs, baselines, way.searchTime(limit, clock), album, progress);
+                new SearchParts(spec, suite, way, runs, baselines, way.searchTime(limit, clock), pictures, progress);
         Map<Case, JudgedCase> results = new Search(parts, agenda, lines).run();
 
         return new SummingUp(calibrated, selection, agenda, parts, earlier).of(results);

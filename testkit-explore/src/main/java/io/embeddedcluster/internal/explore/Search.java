@@ -73,7 +73,7 @@ final class Search {
         JudgedCase end = story.end(isStopped);
         Result result = end.result();
         agenda.learn(planned, result, parts.runs().await(story.firstRun()).runReport());
-        parts.album().add(planned.name(), end.picture(), result == Judgment.PASSED, result.isFind());
+        parts.pictures().add(planned.name(), end.picture(), result == Judgment.PASSED, result.isFind());
         results.put(planned, end.with(Picture.NONE));
         if (result.isFind() || result == SetAside.NOT_REPEATED) {
             parts.way().giveBack(parts.time(), story.begun().begin());

@@ -45,7 +45,7 @@ record SummingUp(
                         remarks(rows),
                         untriedKinds,
                         false),
-                search.album(),
+                search.pictures(),
                 search.incidents().failuresOfWorkers(),
                 Optional.of(search.baselines().second().time()).filter(any -> !calibrated.hasRunInOwnJvm()),
                 search.runs().reasonToStop());

@@ -16,7 +16,7 @@ class RedisLanesTest {
         cluster.at(2, "redis-2", "cluster-ok", "slots=[]");
         cluster.at(9, "redis-2", "became-master", "offset=7");
 
-        assertThat(new RunReader(cluster)
+        assertThat(new PageFactsReader(cluster)
                         .read("", "", 0).nodes().stream()
                                 .flatMap(lane -> lane.spans().stream()
                                         .map(span -> lane.name() + " " + span.beginMicros() + " " + span.kind() + " "

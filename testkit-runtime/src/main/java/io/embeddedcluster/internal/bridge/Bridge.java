@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * present run. These classes ask the bridge instead.
  */
 public final class Bridge {
-    private static final RunData DATA = new RunData();
+    private static final LastingDatabases DATA = new LastingDatabases();
     private static final LastingParts LASTING = new LastingParts();
     /** The loader of a test can have a second copy of the testkit, as in Quarkus. */
     private static final Optional<Explorer> EXPLORER =
@@ -21,7 +21,7 @@ public final class Bridge {
     /** The explorations of this JVM. */
     public interface Explorations {
         /** As {@link Bridge#undeclaredRun}. */
-        Optional<? extends CollectingRun> undeclaredRun();
+        Optional<? extends WorldCollector> undeclaredRun();
 
         /** As {@link Bridge#keptContext}. */
         Optional<? extends ContextKeeper> keptContext();
@@ -38,7 +38,7 @@ public final class Bridge {
     }
 
     /** {@return the databases that outlast a run} */
-    public static RunData data() {
+    public static LastingDatabases data() {
         return DATA;
     }
 
@@ -54,7 +54,7 @@ public final class Bridge {
     }
 
     /** {@return the present run, if it collects the clusters that no annotation has declared} */
-    public static Optional<CollectingRun> undeclaredRun() {
+    public static Optional<WorldCollector> undeclaredRun() {
         return explorations.flatMap(Explorations::undeclaredRun);
     }
 

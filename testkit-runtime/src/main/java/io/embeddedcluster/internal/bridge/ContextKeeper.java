@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.application.HostedApplication;
 public interface ContextKeeper {
 
     /** Adds a store that would end with its run if the context did. */
-    void add(RunData.Store store);
+    void add(LastingDatabases.Store store);
 
     /** Saves the data. The application runs, and the setup of the test follows. */
     void hasStarted(HostedApplication started);

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * Describes one cluster to the runtime. Each interface has the questions of one part of the runtime, and this part sees only its interface.
  * The default answers suit a system whose servers name no addresses, and keep nothing for a client that has gone.
  */
-public class SystemAdapter implements ClientAddresses, SystemFaults, ClientRecovery, ServerData, RunLimits {
+public class SystemAdapter implements ClientAddresses, SystemFaults, ClientRecovery, ServerData, ExplorationLimits {
 
     private final String key;
     private final SystemTraffic traffic;

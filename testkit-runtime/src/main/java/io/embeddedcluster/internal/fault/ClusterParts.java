@@ -4,7 +4,7 @@ import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.internal.catalog.ClientAddresses;
 import io.embeddedcluster.internal.catalog.ClientRecovery;
-import io.embeddedcluster.internal.catalog.RunLimits;
+import io.embeddedcluster.internal.catalog.ExplorationLimits;
 import io.embeddedcluster.internal.catalog.ServerData;
 import io.embeddedcluster.internal.catalog.SystemFaults;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
@@ -143,7 +143,7 @@ public record ClusterParts(RunningCluster cluster, FaultInjector faults) {
     }
 
     /** {@return the limits of repeated runs} */
-    public RunLimits limits() {
+    public ExplorationLimits limits() {
         return faults.adapter();
     }
 }

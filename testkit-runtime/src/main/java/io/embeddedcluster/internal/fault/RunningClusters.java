@@ -50,7 +50,7 @@ public final class RunningClusters {
     /** Adds a member that has just started. */
     public static void add(Member member) {
         try {
-            OtherRunners.check(
+            OtherTestFrameworks.check(
                     JvmSettings::value,
                     Stream.of(new Throwable().getStackTrace()).map(StackTraceElement::getClassName));
         } catch (IllegalArgumentException | IllegalStateException refusal) {

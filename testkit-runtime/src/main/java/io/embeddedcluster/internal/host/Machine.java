@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <H> one run of the node
  */
-public abstract class Machine<H extends Machine.Run & Host> {
+public abstract class Machine<H extends Machine.Life & Host> {
 
     private final NodeName name;
     private final Edge edge;
@@ -43,7 +43,7 @@ public abstract class Machine<H extends Machine.Run & Host> {
     }
 
     /** One run of a node, from start to end. */
-    public interface Run {
+    public interface Life {
 
         /** Pauses the node. Its events wait. Does nothing if the node is paused already. */
         void pause();
@@ -52,7 +52,7 @@ public abstract class Machine<H extends Machine.Run & Host> {
         void resume();
 
         /** Ends the run. */
-        void end(RunEnd how);
+        void end(NodeEnd how);
     }
 
     /** {@return the name of the node} */
@@ -107,24 +107,24 @@ public abstract class Machine<H extends Machine.Run & Host> {
 
     /** Kills the node: ends all its streams and forgets everything that waits. All written data stays on the disk. */
     public final void crash() {
-        end(RunEnd.KILL);
+        end(NodeEnd.KILL);
         disk.crash();
     }
 
     /** Simulates a power loss: kills the node, and the disk loses everything that was not synced. */
     public final void powerLoss() {
-        end(RunEnd.POWER_LOSS);
+        end(NodeEnd.POWER_LOSS);
         disk.powerLoss();
     }
 
     /** Stops the node: closes its streams after all data is sent. All written data stays on the disk. */
     public final void end() {
-        end(RunEnd.SHUTDOWN);
+        end(NodeEnd.SHUTDOWN);
         disk.crash();
     }
 
     /** Ends the run, if there is one, and does not touch the disk. */
-    protected final void end(RunEnd how) {
+    protected final void end(NodeEnd how) {
         H ending = host;
         host = null;
         if (ending != null) {

@@ -221,8 +221,8 @@ public abstract class PairedStream<H> implements Stream {
     }
 
     /** Ends the stream together with the run of its node. A reset tells the other node that the process has died. */
-    public final void end(RunEnd how) {
-        if (how == RunEnd.SHUTDOWN) {
+    public final void end(NodeEnd how) {
+        if (how == NodeEnd.SHUTDOWN) {
             close();
         } else {
             reset();

@@ -31,7 +31,7 @@ public final class ClusterDeclaration<C extends RunningCluster> {
     private record UseKey(StoredCluster<?> stored) {}
 
     /** Wraps the cluster of another owner, so that JUnit does not close it. */
-    private record Given(StoredCluster<?> stored) {}
+    private record Borrowed(StoredCluster<?> stored) {}
 
     /** The key for the fact that a class, and not only its tests, has received the cluster of a declaration. */
     private record HeldKey(String declaredBy) {}
@@ -209,7 +209,7 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         Optional<ClusterOwner> otherOwner = system.otherOwner(usedBy);
         if (otherOwner.isPresent()) {
             StoredCluster<C> stored = ofSystem(otherOwner.get().cluster(usedBy));
-            store(usedBy).put(Given.class, new Given(stored));
+            store(usedBy).put(Borrowed.class, new Borrowed(stored));
             recoverAfterClass(stored);
             return stored;
         }
@@ -296,8 +296,8 @@ public final class ClusterDeclaration<C extends RunningCluster> {
 
     private Optional<StoredCluster<?>> running() {
         if (system.otherOwner(usedBy).isPresent()) {
-            return Optional.ofNullable(store(usedBy).get(Given.class, Given.class))
-                    .map(Given::stored);
+            return Optional.ofNullable(store(usedBy).get(Borrowed.class, Borrowed.class))
+                    .map(Borrowed::stored);
         }
         Optional<ClusterSpec<C>> shared = shared();
         if (shared.isPresent()) {

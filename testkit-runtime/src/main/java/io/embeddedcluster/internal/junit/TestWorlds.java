@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.junit;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.bridge.CollectingRun;
+import io.embeddedcluster.internal.bridge.WorldCollector;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.RunningCluster;
@@ -93,7 +93,7 @@ public final class TestWorlds {
     /** {@return the world of the present run of the switch, or the world that a test without annotations has made itself} */
     static Optional<JoinedWorld> undeclared(ExtensionContext test) {
         return Bridge.undeclaredRun()
-                .flatMap(CollectingRun::world)
+                .flatMap(WorldCollector::world)
                 .or(() -> JoinedWorld.lastOfUser()
                         .filter(any -> test.getTestMethod().isPresent()
                                 && declarations(test).isEmpty()));

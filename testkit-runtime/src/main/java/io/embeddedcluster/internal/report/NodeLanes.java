@@ -4,7 +4,7 @@ import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.journal.Details;
 import io.embeddedcluster.internal.journal.Vocabularies;
 import io.embeddedcluster.internal.journal.Vocabulary;
-import io.embeddedcluster.internal.report.Run.Lane;
+import io.embeddedcluster.internal.report.PageFacts.Lane;
 import io.embeddedcluster.internal.report.Span.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
-import io.embeddedcluster.internal.report.RunReader.Depth;
+import io.embeddedcluster.internal.report.PageFactsReader.Depth;
 import io.embeddedcluster.internal.text.Secrets;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +38,7 @@ public record Picture(String packed) implements Serializable {
 
     /** {@return the picture of a run without faults} */
     public static Picture withoutFaults(String test, Timeline timeline) {
-        return orNone(new RunReader(timeline, Depth.COMPARED), test + ", without faults", "", 0);
+        return orNone(new PageFactsReader(timeline, Depth.COMPARED), test + ", without faults", "", 0);
     }
 
     /**
@@ -49,14 +49,14 @@ public record Picture(String packed) implements Serializable {
      */
     public static Picture ofCase(String name, Timeline timeline, String failure, long beginMicros) {
         return orNone(
-                new RunReader(timeline, failure.isEmpty() ? Depth.PASSED_CASE : Depth.FAILED_CASE),
+                new PageFactsReader(timeline, failure.isEmpty() ? Depth.PASSED_CASE : Depth.FAILED_CASE),
                 name,
                 failure,
                 beginMicros);
     }
 
     /** A missing picture must not change the result of a case. The page says that it lacks the run. */
-    private static Picture orNone(RunReader reader, String title, String failure, long beginMicros) {
+    private static Picture orNone(PageFactsReader reader, String title, String failure, long beginMicros) {
         try {
             return new Picture(pack(reader.read(title, failure, beginMicros)));
         } catch (RuntimeException | OutOfMemoryError unreadable) {

@@ -19,9 +19,9 @@ public record Report(String title, String failure, long beginMicros) {
 
     /** Writes a page that compares the run with a run without faults. */
     public void write(Timeline timeline, Picture withoutFaults, OutputStream out) throws IOException {
-        RunReader reader = withoutFaults.equals(Picture.NONE)
-                ? new RunReader(timeline)
-                : new RunReader(timeline, RunReader.Depth.COMPARED);
+        PageFactsReader reader = withoutFaults.equals(Picture.NONE)
+                ? new PageFactsReader(timeline)
+                : new PageFactsReader(timeline, PageFactsReader.Depth.COMPARED);
         PageParts.writeFrame(out);
         PageParts.writeFacts(PageParts.WITHOUT_FAULTS, withoutFaults.packed(), out);
         PageParts.writeFacts("run", Picture.pack(reader.read(title, failure, beginMicros)), out);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @TestTemplate
-@ExtendWith(ChaosRuns.class)
+@ExtendWith(ChaosTestProvider.class)
 public @interface ChaosTest {
 
     /** {@return the number of runs, at least 1} */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @TestTemplate
 @Execution(ExecutionMode.SAME_THREAD)
-@ExtendWith(ExploreRuns.class)
+@ExtendWith(ExploreTestProvider.class)
 public @interface ExploreTest {
 
     /** {@return after how many seconds of real time no further case begins; with 0, the setting {@code embeddedcluster.explore.seconds} decides, or else 60} With workers, their start and the runs of a find do not count. */

@@ -1,7 +1,7 @@
 package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.bridge.CollectingRun;
+import io.embeddedcluster.internal.bridge.WorldCollector;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -77,7 +77,7 @@ public final class Served {
         return () -> ALL.remove(entry);
     }
 
-    private static void explain(CollectingRun run) {
+    private static void explain(WorldCollector run) {
         run.getWorldBy("DropIn.world()", "io.embeddedcluster.dropin.DropIn");
         Settings.neededByOrdinaryTest().ifPresent(run::needSetting);
         ALL.forEach(entry ->

@@ -1,7 +1,7 @@
 package io.embeddedcluster.dropin.internal.served;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.bridge.CollectingRun;
+import io.embeddedcluster.internal.bridge.WorldCollector;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.platform.PlatformFile;
 import java.util.Collection;
@@ -121,7 +121,7 @@ public final class Settings {
     /** {@return the seed for a new cluster; 0 for any seed} */
     public static long seed() {
         return Bridge.undeclaredRun()
-                .map(CollectingRun::seed)
+                .map(WorldCollector::seed)
                 .filter(seed -> seed != 0)
                 .orElseGet(() -> number("embeddedcluster.seed").orElse(0L));
     }
@@ -129,7 +129,7 @@ public final class Settings {
     /** {@return how many Kafka brokers stand for one broker} An exploration needs three, so that leaders can fail. */
     public static int brokersForOne() {
         return number(BROKERS).map(Math::toIntExact).orElseGet(() -> {
-            Optional<CollectingRun> explored = Bridge.undeclaredRun().filter(run -> !run.keepsClusters());
+            Optional<WorldCollector> explored = Bridge.undeclaredRun().filter(run -> !run.keepsClusters());
             explored.ifPresent(run -> run.needSetting(BROKERS + "=" + EXPLORED_BROKERS));
             return explored.isPresent() ? EXPLORED_BROKERS : 1;
         });

@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.explore.confirm;
 
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.explain.Find;
-import io.embeddedcluster.internal.explore.run.FailedRun;
+import io.embeddedcluster.internal.explore.run.FindToReport;
+import io.embeddedcluster.internal.explore.run.LiveFailure;
 import io.embeddedcluster.internal.explore.run.RunReport;
-import io.embeddedcluster.internal.explore.run.Showing;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.source.CallLine;
 import java.util.Optional;
@@ -28,10 +28,10 @@ record ConfirmedFind(
         boolean isInSetUp,
         boolean isTooLong,
         Picture withoutFaults)
-        implements Showing {
+        implements FindToReport {
 
     @Override
-    public Optional<AssertionError> report(FailedRun run) {
+    public Optional<AssertionError> report(LiveFailure run) {
         if (!confirmation.failsAlike(run.report().evidence())) {
             return Optional.empty();
         }

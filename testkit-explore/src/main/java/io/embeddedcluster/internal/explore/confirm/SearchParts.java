@@ -3,10 +3,10 @@ package io.embeddedcluster.internal.explore.confirm;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.SearchTime;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
-import io.embeddedcluster.internal.explore.run.Runs;
+import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.way.Way;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
-import io.embeddedcluster.internal.explore.summary.Album;
+import io.embeddedcluster.internal.explore.summary.CasePictures;
 import java.util.function.Consumer;
 
 /**
@@ -18,11 +18,11 @@ public record SearchParts(
         ExplorationSpec spec,
         Suite suite,
         Way way,
-        Runs runs,
+        Dispatcher runs,
         Baselines baselines,
         SearchTime time,
-        Album album,
-        ControlRuns controls,
+        CasePictures pictures,
+        ControlRunner controls,
         KnownBugs bugs,
         Incidents incidents,
         Consumer<String> progress) {
@@ -32,10 +32,10 @@ public record SearchParts(
             ExplorationSpec spec,
             Suite suite,
             Way way,
-            Runs runs,
+            Dispatcher runs,
             Baselines baselines,
             SearchTime time,
-            Album album,
+            CasePictures pictures,
             Consumer<String> progress) {
         this(
                 spec,
@@ -44,8 +44,8 @@ public record SearchParts(
                 runs,
                 baselines,
                 time,
-                album,
-                new ControlRuns(runs),
+                pictures,
+                new ControlRunner(runs),
                 new KnownBugs(suite.others()),
                 new Incidents(),
                 progress);

@@ -121,7 +121,7 @@ public final class Suspect {
 
     /** The runs that a steady find still needs are known, so no run waits for the end of an earlier turn. */
     private List<Outcome> remainingTurns() {
-        ControlRuns controls = search.controls();
+        ControlRunner controls = search.controls();
         Confirmation.Remainder remainder = confirmation.remainder(controls.counts(), controls.perTurn());
         List<CompletableFuture<Outcome>> repeats = new ArrayList<>();
         List<CompletableFuture<Outcome>> withoutFaults = new ArrayList<>();
@@ -155,7 +155,7 @@ public final class Suspect {
 
     /** Lets one more run explain the find and report it. */
     public JudgedCase show() {
-        return new LastRun(search, begun, report, confirmation)
+        return new FindReporter(search, begun, report, confirmation)
                 .execute()
                 .orElseGet(() -> end(SetAside.NOT_IN_REAL_TIME));
     }

@@ -12,8 +12,8 @@ import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.run.Coverage;
-import io.embeddedcluster.internal.explore.run.FailedRun;
 import io.embeddedcluster.internal.explore.run.FailureText;
+import io.embeddedcluster.internal.explore.run.LiveFailure;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.ReportFolder;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param line of the application
  * @param warning of the application after the fault
  */
-public record Find(FailedRun run, Optional<CallLine> line, Optional<String> warning) {
+public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> warning) {
 
     /**
      * Returns the failure of the test: the harm in one line, and one labelled line for each further fact.

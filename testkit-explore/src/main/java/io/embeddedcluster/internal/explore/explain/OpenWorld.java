@@ -4,8 +4,8 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.record.Step;
-import io.embeddedcluster.internal.explore.run.FailedRun;
 import io.embeddedcluster.internal.explore.run.FailureText;
+import io.embeddedcluster.internal.explore.run.LiveFailure;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the {@link Course} of a failed run. The world of the run must still be open. */
-record OpenWorld(FailedRun run) {
+record OpenWorld(LiveFailure run) {
 
     Course course(Headline harm) {
         FailedTest failed = run.conclusions();

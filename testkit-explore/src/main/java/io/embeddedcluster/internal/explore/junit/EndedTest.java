@@ -17,7 +17,7 @@ import io.embeddedcluster.internal.explore.summary.Explored;
 import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
-import io.embeddedcluster.internal.junit.FreshRuns;
+import io.embeddedcluster.internal.junit.FreshState;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.FailedTests;
 import io.embeddedcluster.internal.junit.retry.Retries;
@@ -44,7 +44,7 @@ final class EndedTest {
     private static final Namespace NAMESPACE = Namespace.create(EndedTest.class);
 
     private final JunitExploration exploration;
-    private final FreshRuns fresh;
+    private final FreshState fresh;
     private final Optional<String> obstacle;
     private final boolean isDemanded;
     private final boolean hasPassed;
@@ -58,7 +58,7 @@ final class EndedTest {
         List<ClusterDeclaration<?>> declarations = TestWorlds.declarations(ended);
         this.exploration = exploration;
         this.nanos = System.nanoTime() - noteBegin(ended);
-        this.fresh = new FreshRuns(declarations, ended);
+        this.fresh = new FreshState(declarations, ended);
         this.hasPassed = ended.getExecutionException().isEmpty();
         this.isDemanded = isDemanded && hasPassed;
         this.hasRunBesideOthers = ExploreSwitch.isParallel(ended) && declarations.isEmpty();
@@ -236,7 +236,7 @@ final class EndedTest {
     /** A test can need the topics or queues that a static initializer has created in its lasting cluster. */
     private Explored explore(Suite suite, List<Throwable> finds) {
         List<Explored> attempts = new ArrayList<>();
-        for (UndeclaredRun.Mode mode : used.modes()) {
+        for (UndeclaredWorld.Mode mode : used.modes()) {
             Explored explored = explore(suite, exploration.describe(false, mode), finds);
             if (explored.summary().obstacle().isEmpty()) {
                 return explored;
@@ -249,7 +249,7 @@ final class EndedTest {
 
     private Explored explore(Suite suite, WorkerOrders.ExploredTest test, List<Throwable> finds) {
         ExplorationSpec spec = exploration.spec();
-        List<NestedRun> runs = new ArrayList<>();
+        List<NestedJunit> runs = new ArrayList<>();
         Optional<Explored> explored;
         try {
             fresh.replaceClustersOfOwner(0);
@@ -280,14 +280,14 @@ final class EndedTest {
         return waitsForLastTest() || !ExploreSwitch.isParallel(exploration.test());
     }
 
-    private CompletableFuture<Outcome> execute(Execute order, Optional<LoadedAgent> agent, List<NestedRun> runs) {
+    private CompletableFuture<Outcome> execute(Execute order, Optional<LoadedAgent> agent, List<NestedJunit> runs) {
         Run run = order.run();
         ExtensionContext test = exploration.test();
         fresh.replaceClustersOfOwner(order.seed());
         BooleanSupplier execution = () -> {
-            NestedRun nested = OwnJvmRunner.undoAfter(
+            NestedJunit nested = OwnJvmRunner.undoAfter(
                     isAlone(),
-                    () -> NestedRun.execute(order, used.members(), agent, test::getConfigurationParameter, () -> {}));
+                    () -> NestedJunit.execute(order, used.members(), agent, test::getConfigurationParameter, () -> {}));
             runs.add(nested);
             return nested.find().isPresent() || nested.otherFailure().isPresent();
         };

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 
 /**
  * Explores ordinary tests if the setting {@code embeddedcluster.explore} is true. Each test first runs as usual. The explorations follow when its
- * outermost class has ended, because each {@link NestedRun} calls the {@code @BeforeAll} and {@code @AfterAll} methods again. An
+ * outermost class has ended, because each {@link NestedJunit} calls the {@code @BeforeAll} and {@code @AfterAll} methods again. An
  * {@code @ExploreTest} whose runs need a class of their own comes here too.
  *
  * <p>Threading: any thread.
@@ -100,7 +100,7 @@ final class ExploreSwitch {
 
     /** {@return whether the testkit itself runs this test again} */
     static boolean isRepetition(ExtensionContext context) {
-        return NestedRun.of(context).isPresent()
+        return NestedJunit.of(context).isPresent()
                 || context.getConfigurationParameter(PLAIN).isPresent();
     }
 

@@ -1,13 +1,13 @@
 package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.bridge.JunitExplorer;
+import io.embeddedcluster.internal.explore.run.BaselineRun;
 import io.embeddedcluster.internal.explore.run.Outcome;
-import io.embeddedcluster.internal.explore.run.QuietRun;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.setting.Failures;
 import io.embeddedcluster.internal.explore.summary.Explored;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
-import io.embeddedcluster.internal.junit.FreshRuns;
+import io.embeddedcluster.internal.junit.FreshState;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.BuildTool;
@@ -43,9 +43,9 @@ final class ExploreTemplate {
     static Stream<TestTemplateInvocationContext> invocations(
             ExtensionContext context, JunitExplorer.Attributes attributes) {
         if (ExploreSwitch.isRepetition(context)) {
-            return Stream.of(new WatchedInvocation(QuietRun.NAME));
+            return Stream.of(new WatchedInvocation(BaselineRun.NAME));
         }
-        FreshRuns runs = new FreshRuns(TestWorlds.declarations(context), context);
+        FreshState runs = new FreshState(TestWorlds.declarations(context), context);
         Optional<WorkerMain> worker = WorkerMain.of(context);
         if (worker.isPresent()) {
             return Stream.of(runs).mapMulti(worker.get()::invoke);
@@ -78,7 +78,7 @@ final class ExploreTemplate {
     }
 
     /** Parallel runs in one JVM would share their application context. */
-    private static int parallelism(FreshRuns runs) {
+    private static int parallelism(FreshState runs) {
         if (!runs.areParallel() || runs.declarations().get(0).otherOwner().isPresent()) {
             return 1;
         }
@@ -93,7 +93,7 @@ final class ExploreTemplate {
 
         @Override
         public String getDisplayName(int invocationIndex) {
-            return QuietRun.NAME;
+            return BaselineRun.NAME;
         }
 
         @Override
@@ -123,7 +123,7 @@ final class ExploreTemplate {
         }
     }
 
-    private record Invocations(FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
+    private record Invocations(FreshState runs, Consumer<TestTemplateInvocationContext> junit) {
 
         void explore(JunitExploration exploration) {
             ReportFolder.fix();
@@ -132,7 +132,7 @@ final class ExploreTemplate {
                 exploration
                         .run(
                                 new OwnJvmRunner(exploration, isAlone(), this::begin),
-                                exploration.describe(true, UndeclaredRun.Mode.IGNORED),
+                                exploration.describe(true, UndeclaredWorld.Mode.IGNORED),
                                 exploration.suite().withoutOthers())
                         .ifPresent(explored -> report(exploration, explored));
             } finally {
@@ -146,7 +146,8 @@ final class ExploreTemplate {
 
         private CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent, OwnJvmGuard guard) {
             runs.beginRun(seed);
-            RunInvocation invocation = new RunInvocation(run, agent, guard::includeThisThread, () -> {});
+            ExplorationInvocation invocation =
+                    new ExplorationInvocation(run, agent, guard::includeThisThread, () -> {});
             return OwnJvmRunner.undoAfter(isAlone(), () -> {
                 QuietConsole.unlessFailed(runs.template(), run, () -> fails(invocation));
                 return invocation.outcome(runs.areParallel());
@@ -174,8 +175,8 @@ final class ExploreTemplate {
                         runs.beginRun(exploration.spec().seed());
                         executeQuietly(
                                 time.compareTo(LONGEST_ORDINARY_RUN) > 0
-                                        ? new ReportingInvocation(QuietRun.NAME + IN_WORKER, Optional.empty())
-                                        : new WatchedInvocation(QuietRun.NAME));
+                                        ? new ReportingInvocation(BaselineRun.NAME + IN_WORKER, Optional.empty())
+                                        : new WatchedInvocation(BaselineRun.NAME));
                     });
             complaint.ifPresent(
                     text -> executeQuietly(new ReportingInvocation("summary", Optional.of(new AssertionError(text)))));

@@ -30,7 +30,7 @@ final class ExploringJvm implements Bridge.Explorations {
     final ListedFinds listedFinds = new ListedFinds();
 
     /** By a key that the second JUnit has as a configuration parameter. */
-    final Map<String, NestedRun> nestedRuns = new ConcurrentHashMap<>();
+    final Map<String, NestedJunit> nestedRuns = new ConcurrentHashMap<>();
 
     final AtomicLong nestedRunCount = new AtomicLong();
 
@@ -41,7 +41,7 @@ final class ExploringJvm implements Bridge.Explorations {
     /** Empty outside of a worker. */
     volatile Optional<WorkerMain> worker = Optional.empty();
 
-    volatile Optional<UndeclaredRun> undeclaredRun = Optional.empty();
+    volatile Optional<UndeclaredWorld> undeclaredRun = Optional.empty();
 
     /** A build with several forks starts JUnit again for each class, so its classes cannot share their suite in JUnit's store. */
     volatile boolean sharesSuites;
@@ -78,7 +78,7 @@ final class ExploringJvm implements Bridge.Explorations {
     }
 
     @Override
-    public Optional<UndeclaredRun> undeclaredRun() {
+    public Optional<UndeclaredWorld> undeclaredRun() {
         return undeclaredRun;
     }
 

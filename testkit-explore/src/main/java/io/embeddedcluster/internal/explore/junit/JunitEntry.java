@@ -75,8 +75,8 @@ public final class JunitEntry implements JunitExplorer {
 
     @Override
     public void clusterRuns(ExtensionContext test) {
-        if (NestedRun.of(test).isPresent()) {
-            NestedRun.closeWithClass(test);
+        if (NestedJunit.of(test).isPresent()) {
+            NestedJunit.closeWithClass(test);
         }
     }
 
@@ -92,7 +92,7 @@ public final class JunitEntry implements JunitExplorer {
 
     @Override
     public void proceedDeclared(Invocation<Void> method, ExtensionContext test) throws Throwable {
-        Optional<NestedRun> nested = NestedRun.of(test);
+        Optional<NestedJunit> nested = NestedJunit.of(test);
         if (nested.isPresent()) {
             nested.get().intercept(method, test);
         } else {
@@ -104,7 +104,7 @@ public final class JunitEntry implements JunitExplorer {
     public void proceed(Invocation<Void> method, ExtensionContext test) throws Throwable {
         if (ExploreSwitch.isOn(test)) {
             UsedClusters.watch(method, test);
-        } else if (NestedRun.of(test).isPresent()
+        } else if (NestedJunit.of(test).isPresent()
                 && TestWorlds.declarations(test).isEmpty()) {
             proceedDeclared(method, test);
         } else {
@@ -115,13 +115,13 @@ public final class JunitEntry implements JunitExplorer {
     @Override
     public Optional<Throwable> finishRun(ExtensionContext test, Optional<Throwable> failure) {
         Optional<Throwable> end = JunitTrial.takeRun(test).flatMap(run -> JunitTrial.finish(run, test, failure));
-        end.ifPresent(thrown -> NestedRun.of(test).ifPresent(nested -> nested.hasEndedWith(thrown)));
+        end.ifPresent(thrown -> NestedJunit.of(test).ifPresent(nested -> nested.hasEndedWith(thrown)));
         return end;
     }
 
     @Override
     public Optional<Throwable> afterEachFails(ExtensionContext test, Throwable failure) {
-        return NestedRun.of(test).map(nested -> nested.afterFailedCleanup(failure));
+        return NestedJunit.of(test).map(nested -> nested.afterFailedCleanup(failure));
     }
 
     @Override
@@ -133,8 +133,8 @@ public final class JunitEntry implements JunitExplorer {
 
     @Override
     public void testEnds(ExtensionContext test) {
-        if (NestedRun.of(test).isPresent()) {
-            ExploringJvm.get().undeclaredRun().ifPresent(UndeclaredRun::endTest);
+        if (NestedJunit.of(test).isPresent()) {
+            ExploringJvm.get().undeclaredRun().ifPresent(UndeclaredWorld::endTest);
         }
         declaredTestEnds(test);
     }

@@ -79,7 +79,7 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
     }
 
     /** {@return the test as a nested run or a worker needs it} The parameters are as in {@link WorkerOrders.ExploredTest}. */
-    WorkerOrders.ExploredTest describe(boolean keepsClass, UndeclaredRun.Mode undeclared) {
+    WorkerOrders.ExploredTest describe(boolean keepsClass, UndeclaredWorld.Mode undeclared) {
         return new WorkerOrders.ExploredTest(
                 test.getUniqueId(),
                 keepsClass,

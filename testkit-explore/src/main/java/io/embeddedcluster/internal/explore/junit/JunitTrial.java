@@ -81,7 +81,10 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
 
     @Override
     public JoinedWorld world() {
-        return ExploringJvm.get().undeclaredRun().flatMap(UndeclaredRun::world).orElseGet(() -> TestWorlds.of(context));
+        return ExploringJvm.get()
+                .undeclaredRun()
+                .flatMap(UndeclaredWorld::world)
+                .orElseGet(() -> TestWorlds.of(context));
     }
 
     @Override

@@ -217,7 +217,7 @@ final class JunitWorkers implements Workers {
                 && idle.stream().anyMatch(worker -> !worker.command().equals(command))) {
             discard();
         }
-        if (lentPorts.isEmpty() && test.undeclared() != UndeclaredRun.Mode.IGNORED) {
+        if (lentPorts.isEmpty() && test.undeclared() != UndeclaredWorld.Mode.IGNORED) {
             lentPorts = Bridge.lasting().lendFixedPorts();
         }
     }

@@ -140,19 +140,19 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
     }
 
     /** {@return the ways in which the runs can treat these clusters, the best way first} Ask when the class of the test has ended. */
-    List<UndeclaredRun.Mode> modes() {
+    List<UndeclaredWorld.Mode> modes() {
         if (!members.isEmpty() && members.stream().allMatch(UsedClusters::isDatabase)) {
-            return List.of(UndeclaredRun.Mode.DATABASES);
+            return List.of(UndeclaredWorld.Mode.DATABASES);
         }
         List<Member> lasting = members.stream()
                 .filter(member -> !isDatabase(member))
                 .filter(RunningClusters.all()::contains)
                 .toList();
         if (lasting.isEmpty()) {
-            return List.of(members.isEmpty() ? UndeclaredRun.Mode.IGNORED : UndeclaredRun.Mode.ONLY_NEW);
+            return List.of(members.isEmpty() ? UndeclaredWorld.Mode.IGNORED : UndeclaredWorld.Mode.ONLY_NEW);
         }
-        return lasting.stream().anyMatch(UndeclaredRun::canRenew)
-                ? List.of(UndeclaredRun.Mode.RENEWED, UndeclaredRun.Mode.KEPT)
-                : List.of(UndeclaredRun.Mode.KEPT);
+        return lasting.stream().anyMatch(UndeclaredWorld::canRenew)
+                ? List.of(UndeclaredWorld.Mode.RENEWED, UndeclaredWorld.Mode.KEPT)
+                : List.of(UndeclaredWorld.Mode.KEPT);
     }
 }

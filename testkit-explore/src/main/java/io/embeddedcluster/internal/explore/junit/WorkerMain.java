@@ -12,7 +12,7 @@ import io.embeddedcluster.internal.explore.run.FaultRun;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.kept.KeptContext;
-import io.embeddedcluster.internal.explore.run.kept.KeptRuns;
+import io.embeddedcluster.internal.explore.run.kept.KeptContextRunner;
 import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.store.StoreWatch;
@@ -23,7 +23,7 @@ import io.embeddedcluster.internal.explore.run.worker.ParentJvm;
 import io.embeddedcluster.internal.explore.run.worker.TemporaryFolders;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
-import io.embeddedcluster.internal.junit.FreshRuns;
+import io.embeddedcluster.internal.junit.FreshState;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.internal.text.Shown;
@@ -67,7 +67,7 @@ final class WorkerMain {
     private volatile Optional<KeptContext> keptContext = Optional.empty();
     private volatile Optional<SetUp> setUp = Optional.empty();
     private Optional<OutsideGuard> guard = Optional.empty();
-    private KeptRuns kept = new KeptRuns();
+    private KeptContextRunner kept = new KeptContextRunner();
     private Optional<ScheduledFuture<?>> alarm = Optional.empty();
     private Supplier<SeenStores> storesOfRun = StoreWatch.NONE.begin();
 
@@ -136,11 +136,11 @@ final class WorkerMain {
     }
 
     /** Gives JUnit one invocation for each order, until the exploration ends. */
-    void invoke(FreshRuns runs, Consumer<TestTemplateInvocationContext> junit) {
+    void invoke(FreshState runs, Consumer<TestTemplateInvocationContext> junit) {
         while (order instanceof Execute execute) {
             serveRuns(execute, run -> {
                 runs.beginRun(execute.seed());
-                RunInvocation invocation = new RunInvocation(run, agent, () -> {}, () -> meet(execute));
+                ExplorationInvocation invocation = new ExplorationInvocation(run, agent, () -> {}, () -> meet(execute));
                 Optional<Throwable> find = withSetUp(run, execute, () -> {
                     junit.accept(invocation);
                     return invocation.find();
@@ -152,16 +152,16 @@ final class WorkerMain {
     }
 
     private Outcome executeNested(Execute execute, Run run) {
-        NestedRun nested = withSetUp(
+        NestedJunit nested = withSetUp(
                 run,
                 execute,
-                () -> NestedRun.execute(execute.with(run), List.of(), agent, this::parameter, () -> meet(execute)));
+                () -> NestedJunit.execute(execute.with(run), List.of(), agent, this::parameter, () -> meet(execute)));
         return outcomeOf(run, nested.find().map(Throwable.class::cast), nested.otherFailure());
     }
 
     /** Serves the present order, and all further orders that can share its application context. */
     private void serveRuns(Execute first, Function<Run, Outcome> execution) {
-        KeptRuns.Orders orders = new KeptRuns.Orders() {
+        KeptContextRunner.Orders orders = new KeptContextRunner.Orders() {
             @Override
             public Optional<FaultRun> next() {
                 return order instanceof Execute next
@@ -190,7 +190,7 @@ final class WorkerMain {
                 .ifPresentOrElse(this::answerRun, folders::beginRun);
     }
 
-    private Optional<Outcome> serveInKeptContext(KeptRuns.Orders orders) {
+    private Optional<Outcome> serveInKeptContext(KeptContextRunner.Orders orders) {
         try (KeptContext context = new KeptContext()) {
             keptContext = Optional.of(context);
             try {
@@ -238,7 +238,7 @@ final class WorkerMain {
     private void begin(WorkerOrders.ExploredTest next) {
         test = Optional.of(next);
         parameters.clear();
-        kept = new KeptRuns();
+        kept = new KeptContextRunner();
         Map<Object, Object> properties = new HashMap<>(ownProperties);
         properties.putAll(next.properties());
         System.getProperties().putAll(properties);

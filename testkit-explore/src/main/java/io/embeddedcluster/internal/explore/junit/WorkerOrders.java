@@ -26,7 +26,7 @@ final class WorkerOrders {
     record ExploredTest(
             String id,
             boolean keepsClass,
-            UndeclaredRun.Mode undeclared,
+            UndeclaredWorld.Mode undeclared,
             Map<String, String> properties,
             Outside outside)
             implements Serializable {}

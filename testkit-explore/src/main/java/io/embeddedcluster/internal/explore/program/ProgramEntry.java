@@ -72,7 +72,7 @@ public final class ProgramEntry implements ProgramExplorer {
         ResultFiles files = ending -> Files.createDirectories(results)
                 .resolve(FileName.ofWords(spec.test()) + ending)
                 .toAbsolutePath();
-        try (ProgramRuns runs = new ProgramRuns(test, StoreWatch.ofChildProcesses(spec.outside()), out)) {
+        try (ProgramRunner runs = new ProgramRunner(test, StoreWatch.ofChildProcesses(spec.outside()), out)) {
             Explored explored = explore(spec, runs, files, out);
             Summary summary = explored.summary();
             new Overview(List.of(summary), Map.of(), List.of()).showInJob().ifPresent(out::println);
@@ -88,7 +88,7 @@ public final class ProgramEntry implements ProgramExplorer {
         }
     }
 
-    private static Explored explore(ExplorationSpec spec, ProgramRuns runs, ResultFiles files, PrintWriter out) {
+    private static Explored explore(ExplorationSpec spec, ProgramRunner runs, ResultFiles files, PrintWriter out) {
         try {
             return new Exploration(
                             spec,
@@ -111,7 +111,7 @@ public final class ProgramEntry implements ProgramExplorer {
     @Override
     public Optional<Boolean> exploreOwnTest(
             String name, LongFunction<Execution> test, Duration limit, long seed, PrintWriter out) {
-        try (ProgramRuns runs = new ProgramRuns(test, StoreWatch.NONE, out)) {
+        try (ProgramRunner runs = new ProgramRunner(test, StoreWatch.NONE, out)) {
             Optional<Summary> explored =
                     Exploration.summarize(ExplorationSpec.ofOwnTest(name, limit, seed, List.of(), true), runs);
             explored.filter(summary -> !runs.hasFailed())

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts a failure into words, without its secrets. */
 public final class FailureText {
@@ -38,6 +39,16 @@ public final class FailureText {
         String text = isAssertion ? assertion : words(told).lines().findFirst().orElse("");
         return shortened(
                 FRAME.matcher(text).replaceAll("").replaceAll("\\s+", " ").strip());
+    }
+
+    /** {@return the whole text of a find, with its notes} */
+    static String withNotes(AssertionError find) {
+        return Stream.concat(
+                        Stream.of(find.getMessage()),
+                        Stream.of(find.getSuppressed())
+                                .map(note -> "  Note   "
+                                        + String.valueOf(note.getMessage()).replace("\n", "\n         ")))
+                .collect(Collectors.joining("\n"));
     }
 
     /** {@return a line without its middle, if it is long} An assertion about a long list names the missing elements at its end. */

@@ -24,7 +24,7 @@ public final class FaultRun extends Run {
     private final Case planned;
     private final Baselines baselines;
     private final Purpose purpose;
-    private final @Nullable Showing showing;
+    private final @Nullable FindToReport find;
     private boolean picturesPass;
     private boolean keepsRecord;
 
@@ -34,12 +34,12 @@ public final class FaultRun extends Run {
     /** The faults of a case that begins before the test method. */
     record Early(SetUpPlace place, ArmedFaults faults) {}
 
-    private FaultRun(Case planned, Baselines baselines, Purpose purpose, @Nullable Showing showing) {
+    private FaultRun(Case planned, Baselines baselines, Purpose purpose, @Nullable FindToReport find) {
         super(planned.name() + purpose.endOfName());
         this.planned = planned;
         this.baselines = baselines;
         this.purpose = purpose;
-        this.showing = showing;
+        this.find = find;
     }
 
     /**
@@ -84,8 +84,8 @@ public final class FaultRun extends Run {
     }
 
     /** {@return the run that reports a find} */
-    public static FaultRun showing(Case planned, Baselines baselines, Showing showing) {
-        return new FaultRun(planned, baselines, Purpose.SHOW, showing);
+    public static FaultRun reporting(Case planned, Baselines baselines, FindToReport find) {
+        return new FaultRun(planned, baselines, Purpose.REPORT, find);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class FaultRun extends Run {
 
     @Override
     public Picture withoutFaults() {
-        return showing == null ? Picture.NONE : showing.withoutFaults();
+        return find == null ? Picture.NONE : find.withoutFaults();
     }
 
     Duration longestTest() {
@@ -131,19 +131,19 @@ public final class FaultRun extends Run {
     @Override
     Execution prepare(Trial trial, RequestCallers callers) {
         return new FaultExecution(
-                this,
-                trial,
-                callers,
-                Optional.ofNullable(early),
-                isInKeptContext ? trial.world().timeline().nowMicros() : 0);
+                this, trial, callers, isInKeptContext ? trial.world().timeline().nowMicros() : 0);
+    }
+
+    Optional<Early> early() {
+        return Optional.ofNullable(early);
     }
 
     Purpose purpose() {
         return purpose;
     }
 
-    Optional<Showing> showing() {
-        return Optional.ofNullable(showing);
+    Optional<FindToReport> findToReport() {
+        return Optional.ofNullable(find);
     }
 
     boolean keepsRecord() {

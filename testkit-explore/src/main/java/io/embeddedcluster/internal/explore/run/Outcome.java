@@ -129,7 +129,7 @@ public final class Outcome implements Serializable {
         return new Outcome(kind, text, result, page, report, stores, hasCleanupFailed, sentences);
     }
 
-    Outcome asShown(boolean failsTest) {
+    Outcome asReported(boolean failsTest) {
         return new Outcome(
                 failsTest ? Kind.REPORTED : Kind.WARNED, text, result, page, null, stores, hasCleanupFailed, remarks);
     }

@@ -19,7 +19,7 @@ public enum Purpose {
     /** A further repeat. It only excludes chance, and saves the long rests. */
     EXCLUDE_CHANCE(", to confirm"),
     /** The run that reports a find. */
-    SHOW(", again");
+    REPORT(", again");
 
     private final String endOfName;
 
@@ -35,7 +35,7 @@ public enum Purpose {
         return switch (this) {
             case SEARCH, COMPARE, OUTWAIT -> HeldTest.afterFaults(rest, hold, usual, Rest.FINAL);
             case OUTWAIT_BEFORE_LOOK -> HeldTest.afterFaults(rest, hold, Rest.LONG, Rest.FINAL);
-            case EXCLUDE_CHANCE, SHOW -> HeldTest.afterFaults(rest, hold, usual, usual.multipliedBy(2));
+            case EXCLUDE_CHANCE, REPORT -> HeldTest.afterFaults(rest, hold, usual, usual.multipliedBy(2));
         };
     }
 
@@ -43,14 +43,14 @@ public enum Purpose {
     CoarseClock clock(Supplier<Duration> idleTime, Supplier<Duration> restTime) {
         return switch (this) {
             case SEARCH -> CoarseClock.ofSearch(idleTime, restTime);
-            case SHOW -> new CoarseClock(() -> Duration.ZERO, restTime);
+            case REPORT -> new CoarseClock(() -> Duration.ZERO, restTime);
             case COMPARE, OUTWAIT, OUTWAIT_BEFORE_LOOK, EXCLUDE_CHANCE -> new CoarseClock(idleTime, restTime);
         };
     }
 
     /** {@return whether the run watches the application after a failure} */
     boolean watchesAfterFailure(Duration longestHold) {
-        return (this != EXCLUDE_CHANCE && this != SHOW) || longestHold.isZero();
+        return (this != EXCLUDE_CHANCE && this != REPORT) || longestHold.isZero();
     }
 
     /** {@return whether this watch lasts until the rest is final} It is expensive, so a find needs it only once. */
@@ -59,6 +59,6 @@ public enum Purpose {
     }
 
     boolean picturesFailure() {
-        return this == SEARCH || this == SHOW;
+        return this == SEARCH || this == REPORT;
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A run without faults that holds the test as if a fault had come. A test that must see a state in between fails in this run. */
-public final class Rehearsal extends HeldRun {
+public final class Rehearsal extends RehearsalRun {
 
     private static final long serialVersionUID = 1L;
 
@@ -42,7 +42,7 @@ public final class Rehearsal extends HeldRun {
     }
 
     /** {@return the widest hold with which the test passes} The runner must skip time. */
-    public static Hold findHold(Runs runs, Runner runner, Baselines baselines) {
+    public static Hold findHold(Dispatcher runs, Runner runner, Baselines baselines) {
         Hold hold = (baselines.second().hold().lastWait().isEmpty() ? baselines.first() : baselines.second()).hold();
         Function<Hold, Optional<Hold>> rehearse =
                 tried -> runs.execute(runner, new Rehearsal(baselines.with(tried), Duration.ZERO))
@@ -67,7 +67,7 @@ public final class Rehearsal extends HeldRun {
 
     @Override
     public Duration limit() {
-        return QuietRun.LIMIT;
+        return BaselineRun.LIMIT;
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class Explored {
 
     private final Summary summary;
-    private final Album album;
+    private final CasePictures pictures;
     private final Map<String, AssertionError> failuresOfWorkers;
     private final Optional<Duration> timeInWorker;
     private final Optional<String> stop;
@@ -35,16 +35,16 @@ public final class Explored {
      */
     public Explored(
             Summary summary,
-            Album album,
+            CasePictures pictures,
             Map<String, AssertionError> failuresOfWorkers,
             Optional<Duration> timeInWorker,
             Optional<String> stop) {
-        this(summary, album, failuresOfWorkers, timeInWorker, stop, summary.hasMissedAllMoments());
+        this(summary, pictures, failuresOfWorkers, timeInWorker, stop, summary.hasMissedAllMoments());
     }
 
     private Explored(
             Summary summary,
-            Album album,
+            CasePictures pictures,
             Map<String, AssertionError> failuresOfWorkers,
             Optional<Duration> timeInWorker,
             Optional<String> stop,
@@ -52,7 +52,7 @@ public final class Explored {
         this.stop = stop;
         this.needsMending = needsMending;
         this.summary = summary;
-        this.album = album;
+        this.pictures = pictures;
         this.failuresOfWorkers = failuresOfWorkers;
         this.timeInWorker = timeInWorker;
     }
@@ -76,7 +76,7 @@ public final class Explored {
             ExplorationSpec spec, String obstacle, List<Summary.Row> rows, boolean needsMending) {
         return new Explored(
                 new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, rows, obstacle, List.of(), List.of(), false),
-                new Album(Picture.NONE),
+                new CasePictures(Picture.NONE),
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
@@ -101,7 +101,7 @@ public final class Explored {
                         summary.remarks(),
                         summary.untriedKinds(),
                         true),
-                album,
+                pictures,
                 failuresOfWorkers,
                 timeInWorker,
                 stop,
@@ -149,7 +149,7 @@ public final class Explored {
 
     private URI writePage(Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
-            grid().write(album, out);
+            grid().write(pictures, out);
         }
         return file.toUri();
     }

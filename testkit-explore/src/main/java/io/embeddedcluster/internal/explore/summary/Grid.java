@@ -42,13 +42,13 @@ public record Grid(String test, String facts, String result, List<String> remark
     }
 
     /** Writes the page. Leaves the stream open. */
-    public void write(Album album, OutputStream out) throws IOException {
+    public void write(CasePictures pictures, OutputStream out) throws IOException {
         PageParts.writeFrame(out);
         PageParts.writeFacts("grid", Picture.pack(this), out);
-        PageParts.writeFacts(PageParts.WITHOUT_FAULTS, album.withoutFaults().packed(), out);
+        PageParts.writeFacts(PageParts.WITHOUT_FAULTS, pictures.withoutFaults().packed(), out);
         for (int index = 0; index < cases.size(); index++) {
             PageParts.writeFacts(
-                    anchor(index), album.of(cases.get(index).name()).packed(), out);
+                    anchor(index), pictures.of(cases.get(index).name()).packed(), out);
         }
     }
 }

@@ -15,9 +15,9 @@ import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
-import io.embeddedcluster.internal.explore.judge.GivenRun;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.RecordBuilder;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ class SavedRunsTest {
             .registerTypeAdapter(WorkKind.class, (JsonDeserializer<WorkKind>) (json, type, context) ->
                     context.deserialize(json, json.getAsJsonObject().has("api") ? StepName.class : Place.class))
             .registerTypeAdapter(Difference.class, (JsonDeserializer<Difference>)
-                    (json, type, context) -> GivenRun.difference(Difference.Harm.valueOf(
+                    (json, type, context) -> RecordBuilder.difference(Difference.Harm.valueOf(
                             json.getAsJsonObject().get("harm").getAsString())))
             .create();
 

@@ -18,14 +18,14 @@ class DetourTest {
     private static final String EARLIER = "d1, opened";
     private static final String LATER = "d1, closed";
 
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
 
     private static State state(String row, String... retried) {
         return new State(
                 Map.of(
                         Place.topic("doors"), topic(EARLIER, LATER),
                         Place.topic("doors-retry"), topic(retried),
-                        GivenRun.table("status"), Contents.of(List.of(row))),
+                        RecordBuilder.table("status"), Contents.of(List.of(row))),
                 true);
     }
 
@@ -40,7 +40,7 @@ class DetourTest {
     @BeforeEach
     void waitInVain() {
         run.usualState = state("d1, CLOSED");
-        run.waits = GivenRun.waits(Waits.End.RAN_OUT);
+        run.waits = RecordBuilder.waits(Waits.End.RAN_OUT);
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import static io.embeddedcluster.internal.explore.judge.GivenRun.second;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.second;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.FaultType.Side;
@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 /** The server is back at second 11, and the test has waited in vain. */
 class EmptyServerTest {
 
-    private static final StepName READ = GivenRun.step("XREADGROUP", "key", "jobs");
-    private static final StepName ADD = GivenRun.step("XADD", "key", "jobs");
-    private static final StepName LOOK_UP = GivenRun.step("GET SCHEMA");
+    private static final StepName READ = RecordBuilder.step("XREADGROUP", "key", "jobs");
+    private static final StepName ADD = RecordBuilder.step("XADD", "key", "jobs");
+    private static final StepName LOOK_UP = RecordBuilder.step("GET SCHEMA");
 
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
 
     @BeforeEach
     void loseData() {
-        run.hit = GivenRun.hit(run.hit.call(), run.hit.reply(), Trait.LOSES_DATA);
+        run.hit = RecordBuilder.hit(run.hit.call(), run.hit.reply(), Trait.LOSES_DATA);
     }
 
     private static StepLog.Kind last(StepName moment, RequestRole role, int second) {
@@ -59,7 +59,7 @@ class EmptyServerTest {
 
         assertThat(judge(
                         last(READ, RequestRole.RECEIVES, 9),
-                        last(GivenRun.step("XGROUP", "key", "jobs"), RequestRole.WRITES, 21)))
+                        last(RecordBuilder.step("XGROUP", "key", "jobs"), RequestRole.WRITES, 21)))
                 .isEqualTo(Judgment.EXPECTED_LOSS);
     }
 
@@ -69,24 +69,24 @@ class EmptyServerTest {
 
         assertThat(isStuck(130, lastInVain(LOOK_UP, 60))).isFalse();
         assertThat(isStuck(20, lastInVain(LOOK_UP, 19))).isFalse();
-        assertThat(isStuck(130, lastInVain(GivenRun.step("GET", "key", "settings"), 100)))
+        assertThat(isStuck(130, lastInVain(RecordBuilder.step("GET", "key", "settings"), 100)))
                 .isFalse();
         assertThat(isStuck(
                         130,
                         lastInVain(LOOK_UP, 129),
-                        last(GivenRun.step("OFFSET_COMMIT", "group", "shop"), RequestRole.CONFIRMS, 125)))
+                        last(RecordBuilder.step("OFFSET_COMMIT", "group", "shop"), RequestRole.CONFIRMS, 125)))
                 .isFalse();
         assertThat(isStuck(
                         130,
                         lastInVain(LOOK_UP, 100),
-                        last(GivenRun.step("PRODUCE", "topic", "parked"), RequestRole.SENDS, 101)))
+                        last(RecordBuilder.step("PRODUCE", "topic", "parked"), RequestRole.SENDS, 101)))
                 .isFalse();
     }
 
     private static boolean isStuck(int failureSecond, StepLog.Kind... kinds) {
         return new EmptyServer(
                         new Steps(List.of(kinds), List.of(), Map.of(), null),
-                        GivenRun.call(LOOK_UP, RequestRole.READS, Side.BEFORE, Caller.APPLICATION),
+                        RecordBuilder.call(LOOK_UP, RequestRole.READS, Side.BEFORE, Caller.APPLICATION),
                         second(11),
                         second(failureSecond))
                 .stop()

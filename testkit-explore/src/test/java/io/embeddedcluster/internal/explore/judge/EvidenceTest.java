@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EvidenceTest {
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
 
     private Faults faults(FaultRecord... faults) {
         RunRecord passed = run.passed();
@@ -37,6 +37,6 @@ class EvidenceTest {
 
         assertThat(Evidence.of(run.passed()))
                 .isEqualTo(Evidence.passed(
-                        Faults.WERE_UNDONE, true, List.of(new Difference.Copies(GivenRun.PARCELS, "hat", 0, 1))));
+                        Faults.WERE_UNDONE, true, List.of(new Difference.Copies(RecordBuilder.PARCELS, "hat", 0, 1))));
     }
 }

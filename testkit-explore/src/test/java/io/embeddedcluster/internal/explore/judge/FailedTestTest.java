@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import static io.embeddedcluster.internal.explore.judge.GivenRun.INSERT;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.call;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.hit;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.second;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.INSERT;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.call;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.hit;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.second;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.FaultType.Side;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FailedTestTest {
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
 
     private Evidence evidence() {
         return run.conclusions().evidence();
@@ -40,7 +40,7 @@ class FailedTestTest {
         "UNHELD, FAILED"
     })
     void lastWaitSaysHowTheTestHasEnded(Waits.End end, Ending ending) {
-        run.waits = GivenRun.waits(end);
+        run.waits = RecordBuilder.waits(end);
 
         assertThat(evidence().ending()).isEqualTo(ending);
     }
@@ -54,7 +54,7 @@ class FailedTestTest {
 
     @Test
     void pollAtRestCountsOnlyWithWrongData() {
-        run.waits = GivenRun.waits(Waits.End.POLLED_AT_REST);
+        run.waits = RecordBuilder.waits(Waits.End.POLLED_AT_REST);
         assertThat(evidence().hasHitTest()).isTrue();
 
         run.rows = List.of("coat", "hat", "hat");
@@ -77,7 +77,8 @@ class FailedTestTest {
         assertThat(evidence().ending()).isEqualTo(Ending.CRASHED);
 
         run.hit = hit(
-                call(GivenRun.step("METADATA"), RequestRole.STARTS, Side.BEFORE, Caller.APPLICATION), Hit.Reply.NONE);
+                call(RecordBuilder.step("METADATA"), RequestRole.STARTS, Side.BEFORE, Caller.APPLICATION),
+                Hit.Reply.NONE);
         assertThat(evidence().ending()).isEqualTo(Ending.GOT_ERROR);
     }
 
@@ -111,7 +112,7 @@ class FailedTestTest {
 
     @Test
     void hitOfTheInputCountsUnlessTheConfirmationHasRuledItOut() {
-        run.hit = hit(GivenRun.send(Side.AFTER, Caller.MAYBE_TEST), Hit.Reply.USUAL, Trait.SPARES_INPUT);
+        run.hit = hit(RecordBuilder.send(Side.AFTER, Caller.MAYBE_TEST), Hit.Reply.USUAL, Trait.SPARES_INPUT);
 
         assertThat(evidence().hasHitTest()).isTrue();
         assertThat(run.conclusions().evidenceOfSparedInput().hasHitTest()).isFalse();

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import static io.embeddedcluster.internal.explore.judge.GivenRun.INSERT;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.call;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.second;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.INSERT;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.call;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.second;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.FaultType.Side;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureTimesTest {
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
 
     private FailureTimes times() {
         return run.conclusions().times();
@@ -73,9 +73,9 @@ class FailureTimesTest {
 
     @Test
     void zombieActsAfterItsSuccessorWithoutANewStart() {
-        run.hit = GivenRun.hit(
+        run.hit = RecordBuilder.hit(
                 new SeenCall(
-                        List.of(GivenRun.step("EFFECT mails")),
+                        List.of(RecordBuilder.step("EFFECT mails")),
                         List.of(),
                         RequestRole.WRITES,
                         Side.BEFORE,

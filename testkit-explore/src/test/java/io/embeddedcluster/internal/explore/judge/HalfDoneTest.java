@@ -22,7 +22,7 @@ class HalfDoneTest {
     private static final String FIRST = "table orders=hat; topic placed=hat; table audit=hat";
     private static final String BOTH = "table orders=coat,hat; topic placed=hat,coat; table audit=coat,hat";
 
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
     private Set<String> reads = Set.of("orders", "placed");
     private boolean hasLaterWork;
     private boolean hasCleanup;
@@ -168,7 +168,7 @@ class HalfDoneTest {
 
     @Test
     void testThatHasWaitedInVainKeepsItsOwnRule() {
-        run.waits = GivenRun.waits(Waits.End.RAN_OUT);
+        run.waits = RecordBuilder.waits(Waits.End.RAN_OUT);
 
         assertThat(find("table orders=hat")).isEmpty();
     }

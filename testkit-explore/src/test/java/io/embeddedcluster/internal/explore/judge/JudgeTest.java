@@ -59,7 +59,7 @@ class JudgeTest {
                 facts.contains("finding") ? List.of("lost-write") : List.of(),
                 Stream.of(Difference.Harm.values())
                         .filter(harm -> facts.contains(harm.name()))
-                        .map(GivenRun::difference)
+                        .map(RecordBuilder::difference)
                         .toList());
 
         assertThat(Judge.of(run, facts.contains("bears"))).isEqualTo(result);
@@ -77,8 +77,8 @@ class JudgeTest {
     @ParameterizedTest
     @CsvSource({"FAILED_AT_REST, false, DOUBLED", "FAILED_AT_REST, true, STUCK", "WAIT_RAN_OUT, false, STUCK"})
     void unconfirmedDuplicateIsStuckOnlyIfWorkIsMissing(Evidence.Ending ending, boolean hasWorkLeft, FindKind kind) {
-        List<Difference> both =
-                List.of(GivenRun.difference(Difference.Harm.DOUBLED), GivenRun.difference(Difference.Harm.STUCK));
+        List<Difference> both = List.of(
+                RecordBuilder.difference(Difference.Harm.DOUBLED), RecordBuilder.difference(Difference.Harm.STUCK));
 
         assertThat(FindKind.of(new Evidence(
                         Evidence.Faults.WERE_UNDONE, ending, "", false, false, hasWorkLeft, List.of(), both)))

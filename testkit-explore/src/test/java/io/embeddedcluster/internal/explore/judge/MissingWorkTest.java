@@ -29,9 +29,9 @@ class MissingWorkTest {
             int first, int second, int count, String heartbeat, boolean isMissing) {
         Usual usual = new Usual(
                 Stream.of(first, second)
-                        .map(due -> new Work(Map.of(), Map.of(GivenRun.step("SET"), due)))
+                        .map(due -> new Work(Map.of(), Map.of(RecordBuilder.step("SET"), due)))
                         .toList(),
-                Set.of(GivenRun.step(heartbeat)),
+                Set.of(RecordBuilder.step(heartbeat)),
                 Set.of(),
                 0,
                 List.of(),
@@ -41,7 +41,7 @@ class MissingWorkTest {
                 0,
                 null);
 
-        assertThat(MissingWork.of(usual, Map.of(GivenRun.step("SET"), count), LongUnaryOperator.identity()))
+        assertThat(MissingWork.of(usual, Map.of(RecordBuilder.step("SET"), count), LongUnaryOperator.identity()))
                 .hasSize(isMissing ? 1 : 0);
     }
 }

@@ -25,7 +25,7 @@ class ReorderingTest {
                 Map.of(
                         Place.topic("doors"),
                         new Contents(messages.size(), messages, 0, 0),
-                        GivenRun.table("status"),
+                        RecordBuilder.table("status"),
                         Contents.of(rows)),
                 true);
     }

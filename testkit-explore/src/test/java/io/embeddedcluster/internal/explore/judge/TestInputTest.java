@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import static io.embeddedcluster.internal.explore.judge.GivenRun.ORDERS;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.call;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.hit;
-import static io.embeddedcluster.internal.explore.judge.GivenRun.send;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.ORDERS;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.call;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.hit;
+import static io.embeddedcluster.internal.explore.judge.RecordBuilder.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.catalog.FaultType.Side;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TestInputTest {
-    private final GivenRun run = new GivenRun();
+    private final RecordBuilder run = new RecordBuilder();
 
     private TestInput input() {
         return new TestInput(run.usual(), run.sends(), false);
@@ -38,7 +38,7 @@ class TestInputTest {
     @ParameterizedTest
     @CsvSource({"TEST, true", "APPLICATION, false"})
     void commitIsTheTestsIfItsClientSendsOnlyInput(Caller caller, boolean isHit) {
-        assertThat(mayHaveHitTheTest(call(GivenRun.step("END_TXN"), RequestRole.CONFIRMS, Side.AFTER, caller)))
+        assertThat(mayHaveHitTheTest(call(RecordBuilder.step("END_TXN"), RequestRole.CONFIRMS, Side.AFTER, caller)))
                 .isEqualTo(isHit);
     }
 
@@ -49,7 +49,7 @@ class TestInputTest {
                 "fail-over",
                 Set.of(Trait.LOSES_SILENTLY),
                 Hit.Reply.USUAL,
-                call(GivenRun.step("SET"), RequestRole.WRITES, Side.AFTER, caller),
+                call(RecordBuilder.step("SET"), RequestRole.WRITES, Side.AFTER, caller),
                 "",
                 null,
                 0,
@@ -77,7 +77,8 @@ class TestInputTest {
         run.sends = run.sends.subList(0, 3);
 
         assertThat(input().mayHaveLostInput(outage, List.of(ORDERS))).isTrue();
-        assertThat(input().mayHaveLostInput(outage, List.of(GivenRun.INSERT))).isFalse();
+        assertThat(input().mayHaveLostInput(outage, List.of(RecordBuilder.INSERT)))
+                .isFalse();
         assertThat(input().mayHaveLostInput(List.of(run.hit), List.of(ORDERS))).isFalse();
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UsualStateTest {
 
     private static State table(String rows) {
-        return new State(Map.of(GivenRun.table("t"), Contents.of(List.of(rows.split(" ")))), true);
+        return new State(Map.of(RecordBuilder.table("t"), Contents.of(List.of(rows.split(" ")))), true);
     }
 
     private static State queue(String name, long count, long waitingCount) {
@@ -96,7 +96,8 @@ class UsualStateTest {
 
     @Test
     void wrongCellIsShownBesideTheNearestUsualRow() {
-        Function<List<String>, State> table = rows -> new State(Map.of(GivenRun.table("t"), Contents.of(rows)), true);
+        Function<List<String>, State> table =
+                rows -> new State(Map.of(RecordBuilder.table("t"), Contents.of(rows)), true);
 
         assertThat(compare(
                         table.apply(List.of("free, 0, a1-b1", "plan, 10, a2-b2")),

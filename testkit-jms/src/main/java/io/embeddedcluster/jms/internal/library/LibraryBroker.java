@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class LibraryBroker {
 
     private final Store store;
-    private final AtomicReference<@Nullable Run> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable BrokerLife> current = new AtomicReference<>();
 
     LibraryBroker(Store store) {
         this.store = store;
@@ -30,14 +30,14 @@ public final class LibraryBroker {
     /** Starts a broker that is down. The listener gets the result. */
     public void start(BrokerSpec spec, BrokerListener listener) {
         // The listener may ask this broker at once, so the run is known before it starts.
-        Run run = store.newRun(spec, listener);
+        BrokerLife run = store.newRun(spec, listener);
         current.set(run);
         store.start(run);
     }
 
     /** Stops the broker in order, and runs the callback when it has ended. */
     public void stop(Runnable whenStopped) {
-        Run run = current.getAndSet(null);
+        BrokerLife run = current.getAndSet(null);
         if (run == null) {
             whenStopped.run();
         } else {
@@ -50,7 +50,7 @@ public final class LibraryBroker {
      * caller closes the broker's connections after this call. Does nothing if the broker is down.
      */
     public void kill() {
-        Run run = current.getAndSet(null);
+        BrokerLife run = current.getAndSet(null);
         if (run != null) {
             store.end(run, true, () -> {});
         }
@@ -63,13 +63,13 @@ public final class LibraryBroker {
      * @throws EngineException if the broker fails or does not answer in time
      */
     public <T> Optional<T> ask(Question<T> question) {
-        Run run = current.get();
+        BrokerLife run = current.get();
         return run == null || run.active().isEmpty()
                 ? Optional.empty()
                 : store.await("answer", () -> answer(run, question));
     }
 
-    private static <T> Optional<T> answer(Run run, Question<T> question) throws Exception {
+    private static <T> Optional<T> answer(BrokerLife run, Question<T> question) throws Exception {
         Optional<Broker> broker = run.active();
         try {
             Optional<T> answer = broker.isEmpty() ? Optional.empty() : Optional.of(question.ask(broker.get()));

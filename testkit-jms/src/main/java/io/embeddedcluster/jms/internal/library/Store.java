@@ -29,7 +29,7 @@ final class Store {
     private final LibraryLoader loader;
     private final Path folder;
     private final ExecutorService orders;
-    private final Deque<Run> line = new ArrayDeque<>();
+    private final Deque<BrokerLife> line = new ArrayDeque<>();
     private final List<Throwable> defects;
 
     private volatile boolean isClosed;
@@ -48,11 +48,11 @@ final class Store {
         });
     }
 
-    Run newRun(BrokerSpec spec, BrokerListener listener) {
-        return new Run(loader, spec, listener);
+    BrokerLife newRun(BrokerSpec spec, BrokerListener listener) {
+        return new BrokerLife(loader, spec, listener);
     }
 
-    void start(Run run) {
+    void start(BrokerLife run) {
         execute(() -> {
             line.add(run);
             if (line.size() > 1) {
@@ -70,7 +70,7 @@ final class Store {
     }
 
     /** Ends a run, calls back, and gives the folder to the next run. */
-    void end(Run run, boolean isKill, Runnable whenEnded) {
+    void end(BrokerLife run, boolean isKill, Runnable whenEnded) {
         run.end(isKill);
         execute(() -> {
             boolean hasFolder = line.peek() == run;

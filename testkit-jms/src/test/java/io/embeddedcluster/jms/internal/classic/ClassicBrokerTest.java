@@ -12,7 +12,7 @@ import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import io.embeddedcluster.jms.internal.library.Brokers;
 import io.embeddedcluster.jms.internal.library.Library;
 import io.embeddedcluster.jms.internal.library.LibraryBroker;
-import io.embeddedcluster.jms.internal.library.SeenRun;
+import io.embeddedcluster.jms.internal.library.SeenBroker;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
@@ -53,7 +53,7 @@ class ClassicBrokerTest {
     private final Brokers brokers = new Brokers(Library.CLASSIC, Map.of());
     private final LibraryBroker broker = brokers.add("broker");
     private final List<Connection> connections = new ArrayList<>();
-    private SeenRun run;
+    private SeenBroker run;
 
     @AfterEach
     void close() {
@@ -68,7 +68,7 @@ class ClassicBrokerTest {
     }
 
     private Session start(int mode) throws Exception {
-        run = SeenRun.start(broker, Map.of());
+        run = SeenBroker.start(broker, Map.of());
         return connect(mode);
     }
 
@@ -120,7 +120,7 @@ class ClassicBrokerTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void messageIsSentDeliveredAndAcknowledged(boolean speaksAmqp) throws Exception {
-        run = SeenRun.start(broker, Map.of());
+        run = SeenBroker.start(broker, Map.of());
         Session session = speaksAmqp
                 ? session(new JmsConnectionFactory("amqp://" + run.address()), Session.AUTO_ACKNOWLEDGE)
                 : connect(Session.AUTO_ACKNOWLEDGE);
@@ -195,7 +195,8 @@ class ClassicBrokerTest {
 
     @Test
     void expiredMessageIsRemoved() throws Exception {
-        run = SeenRun.start(broker, Map.of("expireMessagesPeriod", "20", "deadLetterStrategy.processExpired", "false"));
+        run = SeenBroker.start(
+                broker, Map.of("expireMessagesPeriod", "20", "deadLetterStrategy.processExpired", "false"));
         Session session = connect(Session.AUTO_ACKNOWLEDGE);
         MessageProducer producer = session.createProducer(session.createQueue("orders"));
 
@@ -271,13 +272,13 @@ class ClassicBrokerTest {
     @Test
     void pairUnderLoadHasEachConfirmedMessageAndNoUnreportedOne() throws Exception {
         List<LibraryBroker> pair = List.of(broker, brokers.addOnStoreOf(broker));
-        run = SeenRun.start(broker, Map.of());
+        run = SeenBroker.start(broker, Map.of());
         List<String> confirmed = new CopyOnWriteArrayList<>();
         List<String> reported = new ArrayList<>();
         AtomicInteger count = new AtomicInteger();
         for (int round = 0; round < 10; round++) {
             LibraryBroker standby = pair.get((round + 1) % 2);
-            SeenRun next = SeenRun.start(standby, Map.of());
+            SeenBroker next = SeenBroker.start(standby, Map.of());
             Session session = connect(round % 4 < 2 ? Session.AUTO_ACKNOWLEDGE : Session.SESSION_TRANSACTED);
             int goal = confirmed.size() + 20;
             CompletableFuture<Throwable> load =

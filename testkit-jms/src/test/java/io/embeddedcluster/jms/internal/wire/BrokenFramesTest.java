@@ -7,7 +7,7 @@ import io.embeddedcluster.jms.JmsCluster;
 import io.embeddedcluster.jms.JmsRequest;
 import io.embeddedcluster.jms.internal.library.Brokers;
 import io.embeddedcluster.jms.internal.library.Library;
-import io.embeddedcluster.jms.internal.library.SeenRun;
+import io.embeddedcluster.jms.internal.library.SeenBroker;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +56,7 @@ class BrokenFramesTest {
     void clientGetsTheAnswerOfTheBroker(JmsBroker broker) throws Exception {
         try (JmsCluster cluster = JmsCluster.builder().broker(broker).start();
                 Brokers bare = new Brokers(Library.valueOf(broker.name()), Map.of())) {
-            String bareAddress = SeenRun.start(bare.add("broker"), Map.of()).address();
+            String bareAddress = SeenBroker.start(bare.add("broker"), Map.of()).address();
             cluster.faults().on(cluster.active()).request(JmsRequest.SEND).record();
 
             for (Map.Entry<String, String> input : INPUTS.entrySet()) {

@@ -6,9 +6,9 @@ import io.embeddedcluster.internal.host.Disk;
 import io.embeddedcluster.internal.host.Environment;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Machine;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
-import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.journal.NodeJournal;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All events and tasks of the node pass {@link #dispatch}. It runs them, keeps them until the end of a pause, or drops them if the run
  * has ended.
  */
-final class LiveHost implements Host, Machine.Run {
+final class LiveHost implements Host, Machine.Life {
 
     /** If this many tasks wait for a paused node, further messages to it are lost. */
     private static final int PAUSED_MESSAGE_LIMIT = 10_000;
@@ -283,7 +283,7 @@ final class LiveHost implements Host, Machine.Run {
     }
 
     @Override
-    public void end(RunEnd how) {
+    public void end(NodeEnd how) {
         over = true;
         if (aside != null) {
             boolean unusedHasEnded = UninterruptibleWait.onEndOf(aside, ASIDE_END_LIMIT);

@@ -5,8 +5,8 @@ import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.LinkLoop;
 import io.embeddedcluster.internal.host.Machine;
 import io.embeddedcluster.internal.host.NodeCrash;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
 import io.netty.channel.EventLoop;
 import java.io.UncheckedIOException;
@@ -176,7 +176,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
         try {
             run.network().clientPort().open();
         } catch (UncheckedIOException e) {
-            end(RunEnd.POWER_LOSS);
+            end(NodeEnd.POWER_LOSS);
             throw e;
         }
         refusal.set(acceptPolicy() == AcceptPolicy.REFUSE);
@@ -332,7 +332,7 @@ public final class LiveMachine extends Machine<LiveHost> implements LinkLoop {
     void close(Runnable whenClosed) {
         closed = true;
         endSilence();
-        end(RunEnd.POWER_LOSS);
+        end(NodeEnd.POWER_LOSS);
         sockets.closeAll(() -> afterClosing(whenClosed));
     }
 

@@ -3,9 +3,9 @@ package io.embeddedcluster.internal.host.live;
 import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Network;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Packet;
-import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import java.nio.ByteBuffer;
@@ -172,11 +172,11 @@ final class LiveNetwork implements Network {
                 .forEach(LiveStream::breakOff);
     }
 
-    void end(RunEnd how) {
+    void end(NodeEnd how) {
         if (machine.silence() == null) {
             clientPort.close();
         }
-        if (how == RunEnd.POWER_LOSS) {
+        if (how == NodeEnd.POWER_LOSS) {
             fabric().dropHeldDataOf(machine.name());
         }
         for (LiveStream stream : new ArrayList<>(streams)) {

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.host.live;
 
-import io.embeddedcluster.internal.host.RunEnd;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 
@@ -23,7 +23,7 @@ public interface LiveStream extends Stream {
     Route receiving();
 
     /** Ends the stream together with the run of its node. */
-    void end(RunEnd how);
+    void end(NodeEnd how);
 
     /** Continues after a pause of the node. Reads only if the node itself has not stopped reading. */
     void restoreReading();

@@ -4,8 +4,8 @@ import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.Fabric;
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Network;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.Packet;
-import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.StreamHandler;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -241,14 +241,14 @@ final class TcpStream extends ChannelInboundHandlerAdapter implements LiveStream
     }
 
     @Override
-    public void end(RunEnd how) {
+    public void end(NodeEnd how) {
         Silence silence = host.machine().silence();
         if (silence != null) {
             leave();
             ForgottenConnection.takeOver(channel, silence, () -> outgoing.link().carry(new Reset()));
-        } else if (how == RunEnd.SHUTDOWN) {
+        } else if (how == NodeEnd.SHUTDOWN) {
             close();
-        } else if (how == RunEnd.POWER_LOSS) {
+        } else if (how == NodeEnd.POWER_LOSS) {
             reset();
         } else if (unreadCount > 0 || Sockets.hasUnreadData(channel)) {
             channel.flush();

@@ -40,7 +40,7 @@ public abstract class ChaosTemplate implements FaultTemplate {
         }
         Retries.repeatFailure(context);
         // JUnit executes each run as soon as the stream has it. So the reruns can depend on earlier results.
-        RunStart start = new RunStart(declarations, context);
+        StartingData start = new StartingData(declarations, context);
         ChaosReport report = ChaosReport.begin(context, settings.runs());
         Shrinking shrinking = new Shrinking(declarations, context, settings.shrinkLimit(), report::printAtEnd);
         return Stream.of(settings)
@@ -55,19 +55,19 @@ public abstract class ChaosTemplate implements FaultTemplate {
     private static void provideRuns(
             ExtensionContext template,
             ChaosSettings settings,
-            RunStart start,
+            StartingData start,
             Shrinking shrinking,
-            Consumer<ChaosRun> junit) {
+            Consumer<ChaosInvocation> junit) {
         FaultCounts counts = new FaultCounts(settings);
         IntStream.rangeClosed(1, settings.runs())
-                .forEach(number -> junit.accept(new ChaosRun(
+                .forEach(number -> junit.accept(new ChaosInvocation(
                         "run " + number + " of " + settings.runs(),
                         start.warning(number),
                         seed -> settings.schedule(Retries.seed(template, number, seed), number),
                         shrinking,
                         (run, faultCount) -> count(counts, faultCount, run, template),
                         new RunningStorm())));
-        shrinking.shrink(rerun -> junit.accept(new ChaosRun(
+        shrinking.shrink(rerun -> junit.accept(new ChaosInvocation(
                 rerun.name(),
                 Optional.empty(),
                 seed -> rerun.schedule(),

@@ -76,7 +76,7 @@ final class Rerun
     private TestAbortedException aborted(Throwable failure, ExtensionContext context) {
         if (context.getExecutionException().isEmpty()) {
             symptom = Symptom.of(failure, context);
-            faults = StartedRun.of(context).stream()
+            faults = StartedSchedule.of(context).stream()
                     .flatMap(run -> run.world().journal().entries().stream())
                     .filter(entry -> entry.kind().equals("scheduled-fault"))
                     .map(JournalEntry::detail)

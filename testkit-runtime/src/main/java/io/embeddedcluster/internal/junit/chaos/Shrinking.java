@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.junit.chaos;
 
 import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
-import io.embeddedcluster.internal.junit.FreshRuns;
+import io.embeddedcluster.internal.junit.FreshState;
 import io.embeddedcluster.internal.junit.Symptom;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
     private final Consumer<String> console;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     private final Map<Candidate, List<String>> faultsInWords = new HashMap<>();
-    private volatile @Nullable FailedRun failedRun;
+    private volatile @Nullable ChaosFailure failedRun;
     private int rerunCount;
 
     /**
@@ -64,7 +64,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
     }
 
     private void notice(Throwable failure, ExtensionContext run) {
-        Optional<StartedRun> started = StartedRun.of(run);
+        Optional<StartedSchedule> started = StartedSchedule.of(run);
         if (limit.isZero()
                 || failure instanceof TestAbortedException
                 || started.isEmpty()
@@ -83,11 +83,11 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
             failure.addSuppressed(new Note("The test fails without any fault: it failed before the first one."));
             return;
         }
-        Optional<String> obstacle = new FreshRuns(declarations, template).obstacle();
+        Optional<String> obstacle = new FreshState(declarations, template).obstacle();
         failure.addSuppressed(new Note(obstacle.map(reason -> "The schedule is not shrunk, because " + reason)
                 .orElse("The smallest schedule that fails follows in the output, after the last run of this test.")));
         if (obstacle.isEmpty()) {
-            failedRun = new FailedRun(
+            failedRun = new ChaosFailure(
                     run.getDisplayName(),
                     seeds(started.get().world()),
                     !started.get().world().links().isEmpty(),
@@ -113,7 +113,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
      * @param junit runs the test, and returns when the run has ended
      */
     void shrink(Consumer<Rerun> junit) {
-        FailedRun failed = failedRun;
+        ChaosFailure failed = failedRun;
         if (failed == null) {
             return;
         }
@@ -133,12 +133,12 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
         template.publishReportEntry("shrinking", text);
     }
 
-    private boolean failsAgain(FailedRun failed, Candidate candidate, Duration timeLeft, Consumer<Rerun> junit) {
+    private boolean failsAgain(ChaosFailure failed, Candidate candidate, Duration timeLeft, Consumer<Rerun> junit) {
         rerunCount++;
         String name =
                 "rerun " + rerunCount + ": faults " + candidate.faults() + ", every " + candidate.everyMillis() + " ms";
         Rerun rerun = new Rerun(name, failed.schedule().shrunkTo(candidate), timeLeft);
-        new FreshRuns(declarations, template)
+        new FreshState(declarations, template)
                 .replaceClustersOfOwner(failed.seeds().values().iterator().next());
         junit.accept(rerun);
         if (!rerun.hasStarted()) {

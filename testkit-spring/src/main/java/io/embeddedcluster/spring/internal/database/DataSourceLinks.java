@@ -1,7 +1,7 @@
 package io.embeddedcluster.spring.internal.database;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.bridge.CollectingRun;
+import io.embeddedcluster.internal.bridge.WorldCollector;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.host.live.HostPort;
@@ -145,7 +145,7 @@ final class DataSourceLinks implements BeanPostProcessor {
         LongFunction<EngineHandle> start = seed -> new SqlEngine(name, database, true, seed).newHandle();
         EngineHandle link = world().map(world -> world.addLink(name, start)).orElseGet(() -> {
             EngineHandle alone =
-                    start.apply(Bridge.undeclaredRun().map(CollectingRun::seed).orElse(0L));
+                    start.apply(Bridge.undeclaredRun().map(WorldCollector::seed).orElse(0L));
             RunningClusters.add(new RunningClusters.Member(alone, true));
             closeWithContext(name, alone);
             return alone;

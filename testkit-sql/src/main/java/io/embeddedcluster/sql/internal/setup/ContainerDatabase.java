@@ -1,7 +1,7 @@
 package io.embeddedcluster.sql.internal.setup;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.bridge.RunData;
+import io.embeddedcluster.internal.bridge.LastingDatabases;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The link in front of the database of one container. Threading: any thread but an event loop. */
-public final class ContainerDatabase implements RunData.Store, AutoCloseable {
+public final class ContainerDatabase implements LastingDatabases.Store, AutoCloseable {
     private static final Map<String, ContainerDatabase> BY_NAME = new ConcurrentSkipListMap<>();
 
     private final SqlEngine engine;

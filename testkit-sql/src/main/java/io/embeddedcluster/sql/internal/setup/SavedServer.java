@@ -16,7 +16,7 @@ interface SavedServer {
 
     Restore save() throws SQLException;
 
-    /** As {@link io.embeddedcluster.internal.bridge.RunData.Store#saveAgain}. */
+    /** As {@link io.embeddedcluster.internal.bridge.LastingDatabases.Store#saveAgain}. */
     default Restore saveAgain() throws SQLException {
         return List::of;
     }

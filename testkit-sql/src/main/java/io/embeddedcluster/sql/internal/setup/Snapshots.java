@@ -1,19 +1,19 @@
 package io.embeddedcluster.sql.internal.setup;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.internal.bridge.RunData;
+import io.embeddedcluster.internal.bridge.LastingDatabases;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.sql.internal.engine.Login;
 import java.sql.SQLException;
 
 /**
- * Saves all data of one server that the testkit has created, and names to the {@link RunData} what a restore has missed. The rows stay in the server,
+ * Saves all data of one server that the testkit has created, and names to the {@link LastingDatabases} what a restore has missed. The rows stay in the server,
  * and a new snapshot replaces the last snapshot.
  *
  * <p>Threading: one thread at a time.
  */
-public final class Snapshots implements RunData.Store, AutoCloseable {
+public final class Snapshots implements LastingDatabases.Store, AutoCloseable {
     private final SavedServer server;
 
     /** @param admin a superuser; for MySQL, the URL must allow several statements in one text */

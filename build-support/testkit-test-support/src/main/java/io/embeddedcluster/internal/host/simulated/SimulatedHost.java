@@ -5,9 +5,9 @@ import io.embeddedcluster.internal.host.Clock;
 import io.embeddedcluster.internal.host.Disk;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Machine;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
-import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.internal.journal.NodeJournal;
 import java.util.ArrayDeque;
@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a node on its simulated machine. While the node is paused, its events wait. When the run ends, they are dropped. */
-final class SimulatedHost implements Host, Machine.Run {
+final class SimulatedHost implements Host, Machine.Life {
 
     /** If this many events wait for a paused node, further messages to it are lost. */
     private static final int PAUSED_MESSAGE_LIMIT = 10_000;
@@ -158,7 +158,7 @@ final class SimulatedHost implements Host, Machine.Run {
     }
 
     @Override
-    public void end(RunEnd how) {
+    public void end(NodeEnd how) {
         isOver = true;
         kept = null;
         network.end(how);

@@ -2,9 +2,9 @@ package io.embeddedcluster.internal.host.simulated;
 
 import io.embeddedcluster.internal.host.Link;
 import io.embeddedcluster.internal.host.Network;
+import io.embeddedcluster.internal.host.NodeEnd;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.Packet;
-import io.embeddedcluster.internal.host.RunEnd;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
 import java.nio.ByteBuffer;
@@ -127,7 +127,7 @@ final class SimulatedNetwork implements Network {
         streams.remove(stream);
     }
 
-    void end(RunEnd how) {
+    void end(NodeEnd how) {
         List.copyOf(streams).forEach(stream -> stream.end(how));
     }
 

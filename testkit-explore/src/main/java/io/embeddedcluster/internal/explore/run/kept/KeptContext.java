@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.explore.run.kept;
 import io.embeddedcluster.internal.application.HostedApplication;
 import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.bridge.ContextKeeper;
-import io.embeddedcluster.internal.bridge.RunData;
+import io.embeddedcluster.internal.bridge.LastingDatabases;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.explore.run.worker.TemporaryFolders;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class KeptContext implements ContextKeeper, AutoCloseable {
 
     private final List<Runnable> closings = new ArrayList<>();
-    private final List<RunData.Store> ownStores = new ArrayList<>();
+    private final List<LastingDatabases.Store> ownStores = new ArrayList<>();
     private volatile Optional<HostedApplication> application = Optional.empty();
     private Optional<List<Runnable>> restores = Optional.empty();
     private Optional<Map<String, Object>> firstState = Optional.empty();
@@ -45,7 +45,7 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
     }
 
     @Override
-    public void add(RunData.Store store) {
+    public void add(LastingDatabases.Store store) {
         ownStores.add(store);
     }
 
@@ -54,8 +54,8 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
         application = Optional.of(started);
         if (restores.isEmpty()) {
             restores = Optional.of(Stream.concat(
-                            Bridge.data().stores().stream().map(RunData.Store::saveAgain),
-                            ownStores.stream().map(RunData.Store::save))
+                            Bridge.data().stores().stream().map(LastingDatabases.Store::saveAgain),
+                            ownStores.stream().map(LastingDatabases.Store::save))
                     .toList());
         }
     }

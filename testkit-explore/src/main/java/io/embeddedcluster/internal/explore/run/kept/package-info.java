@@ -1,4 +1,4 @@
-/** Lets the runs of a worker share an application context. Start with {@code KeptRuns}. Threading: the thread of the test. */
+/** Lets the runs of a worker share an application context. Start with {@code KeptContextRunner}. Threading: the thread of the test. */
 @NullMarked
 package io.embeddedcluster.internal.explore.run.kept;
 

@@ -3,10 +3,10 @@ package io.embeddedcluster.internal.explore.run.way;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.Timing;
+import io.embeddedcluster.internal.explore.run.BaselineRun;
+import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.Outcome;
-import io.embeddedcluster.internal.explore.run.QuietRun;
 import io.embeddedcluster.internal.explore.run.Runner;
-import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Calibration {
 
     private final Way.Jvms jvms;
-    private final Runs runs;
+    private final Dispatcher runs;
     private final int parallelism;
     private final String title;
 
@@ -97,7 +97,7 @@ public final class Calibration {
 
     /** A plan without workers needs a first run with the agent. If the test has passed here before, a failure shows that it is flaky. */
     private Outcome firstInOwnJvm() {
-        QuietRun run = hasRunInOwnJvm ? QuietRun.second("") : QuietRun.first();
+        BaselineRun run = hasRunInOwnJvm ? BaselineRun.second("") : BaselineRun.first();
         hasRunInOwnJvm = true;
         return alone(jvms.own(), run);
     }
@@ -116,11 +116,11 @@ public final class Calibration {
     private Optional<Calibrated> inWorkers(Workers workers, Timing timing) {
         Way widest = Way.inWorkers(jvms, timing);
         Runner runner = widest.runner();
-        Attempt attempt = new Attempt(widest, alone(runner, QuietRun.probe("")), () -> QuietRun.probe(title));
+        Attempt attempt = new Attempt(widest, alone(runner, BaselineRun.probe("")), () -> BaselineRun.probe(title));
         if (attempt.failsAsPair(workers.isCountGiven())) {
             // The pair can have left a port or a file in each of its workers.
             workers.discard();
-            attempt.beginAgain(alone(runner, QuietRun.probe("")));
+            attempt.beginAgain(alone(runner, BaselineRun.probe("")));
         }
         Optional<Calibrated> found = inNewWorkers(workers, attempt).or(attempt::result);
         if (found.isEmpty()) {
@@ -153,12 +153,12 @@ public final class Calibration {
 
     private Optional<Calibrated> withoutWorkers() {
         Way widest = Way.inOwnJvm(jvms, parallelism);
-        Attempt attempt = new Attempt(widest, firstInOwnJvm(), () -> QuietRun.second(title));
+        Attempt attempt = new Attempt(widest, firstInOwnJvm(), () -> BaselineRun.second(title));
         attempt.askStores(true);
         return attempt.result();
     }
 
-    private Outcome alone(Runner runner, QuietRun run) {
+    private Outcome alone(Runner runner, BaselineRun run) {
         Outcome outcome = runs.execute(runner, run);
         runs.reasonToStop().ifPresent(reason -> {
             throw PlanException.toMend(reason);
@@ -171,13 +171,13 @@ public final class Calibration {
     private final class Attempt {
 
         private final Way widest;
-        private final Supplier<QuietRun> secondRun;
+        private final Supplier<BaselineRun> secondRun;
         private Outcome first;
         private Optional<Outcome> second = Optional.empty();
         private Optional<String> againstOverlap = Optional.empty();
         private String leftoverRemark = "";
 
-        Attempt(Way widest, Outcome first, Supplier<QuietRun> secondRun) {
+        Attempt(Way widest, Outcome first, Supplier<BaselineRun> secondRun) {
             this.widest = widest;
             this.first = first;
             this.secondRun = secondRun;
@@ -200,7 +200,7 @@ public final class Calibration {
                 return false;
             }
             List<Outcome> pair =
-                    runs.executeTogether(widest.runner(), List.of(QuietRun.probe(title), QuietRun.probe("")));
+                    runs.executeTogether(widest.runner(), List.of(BaselineRun.probe(title), BaselineRun.probe("")));
             againstOverlap = pair.stream()
                     .filter(outcome -> !outcome.hasPassed())
                     .findFirst()

@@ -4,9 +4,9 @@ import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.SearchTime;
 import io.embeddedcluster.internal.explore.plan.Timing;
+import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.Rehearsal;
 import io.embeddedcluster.internal.explore.run.Runner;
-import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class Way {
      * @param workers empty if the settings forbid them
      * @param lendsWorkers whether other explorations can use the workers while the own JVM runs
      */
-    public record Jvms(Runs runs, Runner own, Optional<Workers> workers, boolean lendsWorkers) {}
+    public record Jvms(Dispatcher runs, Runner own, Optional<Workers> workers, boolean lendsWorkers) {}
 
     private Way(Jvms jvms, Optional<Workers> home, Timing timing, Runner runner, int width) {
         this.jvms = jvms;

@@ -3,11 +3,11 @@ package io.embeddedcluster.internal.explore.run.way;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.explore.plan.Timing;
+import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Outcomes;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.Runner;
-import io.embeddedcluster.internal.explore.run.Runs;
 import io.embeddedcluster.internal.explore.run.store.ForeignStore;
 import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.util.ArrayList;
@@ -36,8 +36,9 @@ class CalibrationTest {
     private boolean isWorkerUsed;
 
     private Optional<Calibration.Calibrated> calibrate(Optional<Workers> workers) {
-        Runner own = new GivenRunner(OWN);
-        return new Calibration(new Way.Jvms(new Runs(own, 1, NamedServers.NONE), own, workers, false), 1, "").run();
+        Runner own = new FakeRunner(OWN);
+        return new Calibration(new Way.Jvms(new Dispatcher(own, 1, NamedServers.NONE), own, workers, false), 1, "")
+                .run();
     }
 
     private Calibration.Calibrated withWorkers() {
@@ -124,10 +125,10 @@ class CalibrationTest {
         assertThat(events).containsExactly(SKIPPED, OWN, ATTACH, OWN);
     }
 
-    private final class GivenRunner implements Runner {
+    private final class FakeRunner implements Runner {
         private final String place;
 
-        GivenRunner(String place) {
+        FakeRunner(String place) {
             this.place = place;
         }
 
@@ -170,7 +171,7 @@ class CalibrationTest {
 
         @Override
         public Runner runner(boolean skipsTime) {
-            return new GivenRunner(skipsTime ? SKIPPED : REAL);
+            return new FakeRunner(skipsTime ? SKIPPED : REAL);
         }
 
         @Override

@@ -1,0 +1,119 @@
+package io.embeddedcluster.internal.explore.confirm;
+
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.explore.explain.FindText;
+import io.embeddedcluster.internal.explore.judge.Judge;
+import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.plan.SearchTime;
+import io.embeddedcluster.internal.explore.run.FaultRun;
+import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.RunReport;
+import io.embeddedcluster.internal.explore.run.Runner;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
+import io.embeddedcluster.internal.explore.summary.JudgedCase;
+import io.embeddedcluster.internal.explore.summary.Summary;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Executes the run that reports a confirmed find. Skipped time can cause a failure, so this run has real time if this is cheap. There the testkit
+ * cannot hold the test, which can win its race.
+ *
+ * @param first the run that has raised the suspicion
+ */
+record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confirmation confirmation) {
+    /** A find that has come in each repeat gets so many tries. A rarer find gets more tries. */
+    private static final int TRIES = 3;
+
+    /** {@return the end of the case; empty if no try has shown the find} */
+    Optional<JudgedCase> execute() {
+        ConfirmedFind find = describe();
+        boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
+                && !first.wasHeld()
+                && begun.way().canCauseFailure();
+        // Real time refutes the find of a held test only by doing missing work. Otherwise it would only use up the
+        // timeout of the test.
+        boolean waitsInVain = first.wasHeld() && !first.evidence().hasWorkLeft() && !SearchTime.isShort(first.time());
+        boolean needsRealTime = (find.failsTest() || isQuickCheck)
+                && !waitsInVain
+                && !find.isTooLong()
+                && !find.isInSetUp()
+                && !stallsThread();
+        Runner runner =
+                needsRealTime ? search.way().runnerInRealTime() : begun.way().runner();
+        if (first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.HITS_CONTEXT))) {
+            runner.watchCalls(); // A kill of the context must spare the messages that the test is sending.
+        }
+        int tries = TRIES * confirmation.repeats().size() / confirmation.failureCount();
+        for (int count = 0; count < tries; count++) {
+            Outcome shown =
+                    search.runs().execute(runner, FaultRun.reporting(begun.planned(), search.baselines(), find));
+            if (shown.isReported() || shown.kind() == Outcome.Kind.WARNED) {
+                return Optional.of(found(shown, find.failsTest()));
+            }
+            if (!shown.hasBegun() || shown.kind() == Outcome.Kind.LOST) {
+                return Optional.of(search.incidents().withoutRecord(begun.planned(), shown));
+            }
+            if (first.wasHeld() && !refutes(shown)) {
+                runner = begun.way().runner();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A worker has the agent that stops a thread. */
+    private boolean stallsThread() {
+        return first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.STALLS_THREAD));
+    }
+
+    private ConfirmedFind describe() {
+        ExplorationSpec spec = search.spec();
+        return new ConfirmedFind(
+                confirmation,
+                "run " + begun.number() + ", and confirmed after "
+                        + search.time().elapsed().toSeconds() + " s",
+                first.line(),
+                first.warning(),
+                spec.accepted().hint(spec.test(), begun.planned(), first.kind()),
+                spec.failures().has(confirmation.suspicion()),
+                begun.planned().isInSetUp(),
+                begun.way().isTooLongForRealTime(search.time(), first.time()),
+                search.pictures().withoutFaults());
+    }
+
+    /** {@return whether a run has done the work that the find lacks} */
+    private boolean refutes(Outcome shown) {
+        return first.evidence().hasWorkLeft()
+                && shown.runReport()
+                        .map(RunReport::evidence)
+                        .filter(evidence -> Judge.of(evidence, false) == Judgment.PASSED
+                                && evidence.differences().isEmpty())
+                        .isPresent();
+    }
+
+    private JudgedCase found(Outcome shown, boolean failsTest) {
+        Judgment result = confirmation.suspicion();
+        shown.report().ifPresent(report -> search.incidents().addFindOfWorker(begun.planned(), report));
+        String title = "Confirmed after " + search.time().elapsed().toSeconds() + " s: a bug of "
+                + Summary.withoutPackage(search.spec().test()) + ", under "
+                + begun.planned().name() + ".";
+
+        search.progress()
+                .accept(
+                        search.way().runner().printsFinds()
+                                ? title
+                                : title + "\n\n" + shown.text().strip() + "\n");
+        if (failsTest) {
+            search.time().noteFindThatFailsTheBuild();
+        }
+        Stream.concat(Stream.of(first), shown.runReport().stream())
+                .forEach(report -> search.bugs().add(report, result));
+        return new JudgedCase(
+                result,
+                failsTest ? FindText.brief(shown.text()) : shown.text().strip(),
+                List.of(),
+                first.signature(),
+                shown.page());
+    }
+}

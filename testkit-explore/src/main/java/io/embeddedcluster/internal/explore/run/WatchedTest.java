@@ -1,0 +1,88 @@
+package io.embeddedcluster.internal.explore.run;
+
+import io.embeddedcluster.internal.application.ApplicationEngine;
+import io.embeddedcluster.internal.caller.RequestCallers;
+import io.embeddedcluster.internal.catalog.LongFaults;
+import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
+import io.embeddedcluster.internal.explore.record.Waits;
+import io.embeddedcluster.internal.explore.run.hold.HeldTest;
+import io.embeddedcluster.internal.explore.run.hold.TestWaits;
+import io.embeddedcluster.internal.moment.Hit;
+import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.internal.rest.Rest;
+import io.embeddedcluster.internal.world.JoinedWorld;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Controls the time of a test with faults: it prolongs the waits of the test until the application rests, and ends a test that would wait for ever.
+ * Threading: the thread of the test.
+ */
+final class WatchedTest implements AutoCloseable {
+    private final FaultRun run;
+    private final Moments moments;
+    private final ArmedFaults faults;
+    private final HeldTest held;
+    private final TestThread thread;
+    private final TestWaits waits;
+    private Duration time = Duration.ZERO;
+
+    WatchedTest(FaultRun run, JoinedWorld world, RequestCallers callers, ArmedFaults faults, Rest rest) {
+        this.run = run;
+        this.faults = faults;
+        moments = world.moments();
+        held = run.purpose().hold(rest, run.baselines().hold(), Rest.usual(moments));
+        thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
+        waits = new TestWaits(moments, callers.code(), wait -> thread.hold(wait.line(), () -> held.after(wait)));
+    }
+
+    private boolean mustEnd() {
+        return moments.applications().stream().anyMatch(ApplicationEngine::hasLostProcess)
+                || run.elapsed().minus(held.uncounted()).compareTo(patience()) > 0;
+    }
+
+    private Duration patience() {
+        return hasLongFault()
+                ? run.longestTest().plus(LongFaults.LONGEST).plus(LongFaults.AFTERMATH)
+                : run.longestTest();
+    }
+
+    private boolean hasLongFault() {
+        return faults.hits().stream().anyMatch(Hit::lastsLong);
+    }
+
+    /** The test method has ended. */
+    @Override
+    public void close() {
+        waits.close();
+        time = hasLongFault() ? run.elapsed() : run.elapsed().minus(held.uncounted());
+        thread.close();
+    }
+
+    /** {@return the failure of the test method, or the reason for which the testkit has interrupted it} */
+    Thrown thrown(Throwable failure) {
+        Optional<StackTraceElement[]> place = thread.interruptedAt();
+        if (place.isEmpty()) {
+            return Thrown.byTest(thread.timeOf(failure).orElseGet(System::nanoTime), failure);
+        }
+        AssertionError endless = new AssertionError(
+                "the test still waited after " + patience().toMinutes() + " minutes, so the testkit has ended it");
+        endless.setStackTrace(place.get());
+        return Thrown.now(Origin.WATCHDOG, endless);
+    }
+
+    /** {@return as {@link RunReport#time}} */
+    Duration time() {
+        return time;
+    }
+
+    Duration longestHold() {
+        return held.longestHold();
+    }
+
+    /** {@return the record of the test's waits} The parameters are the last two components of {@link Waits}. */
+    Waits waits(Duration quiet, @Nullable Long lastProgressNanos) {
+        return new Waits(waits.seesWaits() ? held.left() : null, held.longestHold(), quiet, lastProgressNanos);
+    }
+}

@@ -1,0 +1,38 @@
+package io.embeddedcluster.internal.report;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.effect.MessageStory;
+import java.util.List;
+
+/**
+ * All that a page shows about one world. The scripts of the page read it as JSON, by the names of these components.
+ *
+ * @param seed as text, because JavaScript would round the number
+ * @param state the description of the cluster at the end
+ * @param notes what the page lacks, and why
+ * @param isRecorded whether the nodes recorded the operations of clients
+ * @param hasStored whether the stored places are known, so that a missing place is an empty place
+ */
+record PageFacts(
+        String title,
+        String failure,
+        String seed,
+        String state,
+        long beginMicros,
+        long endMicros,
+        List<String> notes,
+        List<Span> faults,
+        List<Lane> nodes,
+        List<Lane> groups,
+        List<JournalEntry> journal,
+        boolean isRecorded,
+        OperationTable operations,
+        List<Finding> findings,
+        List<MessageStory> stories,
+        boolean hasStored,
+        List<StoredPlace> stored) {
+
+    /** The states of one node or group over time. */
+    record Lane(String name, List<Span> spans) {}
+}

@@ -1,0 +1,145 @@
+package io.embeddedcluster.internal.report;
+
+import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.journal.Details;
+import io.embeddedcluster.internal.report.PageFacts.Lane;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+
+/** Asks a timeline once for all that its page shows. If a part cannot be read, the page has the other parts and a note. */
+final class PageFactsReader {
+
+    /** A browser needs seconds to open a page with more operations. */
+    static final int MAX_OPERATIONS = 200_000;
+
+    /** The page of an exploration has many runs. So it has only this many operations and entries of each run with faults. */
+    static final int MAX_OF_A_CASE = 3_000;
+
+    /** How much of a run a page has. */
+    enum Depth {
+        /** Without stories and stored values, which only a comparison of two runs shows. */
+        WHOLE,
+        COMPARED,
+        FAILED_CASE,
+        /** Without findings and stories, which need a further check of the history. */
+        PASSED_CASE
+    }
+
+    private final Timeline timeline;
+    private final Depth depth;
+    private final List<String> notes = new ArrayList<>();
+
+    PageFactsReader(Timeline timeline) {
+        this(timeline, Depth.WHOLE);
+    }
+
+    PageFactsReader(Timeline timeline, Depth depth) {
+        this.timeline = timeline;
+        this.depth = depth;
+    }
+
+    PageFacts read(String title, String failure, long beginMicros) {
+        List<Operation> operations = orElse("The operations of the clients", timeline::operations, List.of());
+        List<JournalEntry> journal = journal();
+        long endMicros = end(journal, operations);
+        boolean hasPassed = depth == Depth.PASSED_CASE;
+        List<Finding> findings =
+                hasPassed ? List.of() : orElse("The findings", () -> findingsSince(beginMicros), List.of());
+        List<Lane> nodes = NodeLanes.of(orElse("The nodes", timeline::nodeNames, List.of()), journal, endMicros);
+        List<Span> faults = FaultSpans.of(journal, nodes, endMicros, timeline::microsOf);
+        long middleMicros = LongStream.concat(
+                        faults.stream()
+                                .filter(fault -> fault.kind() == Span.Kind.HIT && fault.beginMicros() >= beginMicros)
+                                .mapToLong(Span::beginMicros),
+                        findings.stream().mapToLong(Finding::endMicros))
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        boolean isCompared = !hasPassed && depth != Depth.WHOLE;
+        Optional<List<StoredPlace>> stored = isCompared
+                ? orElse("The stored values", () -> timeline.storedValues().map(StoredPlace::of), Optional.empty())
+                : Optional.empty();
+        return new PageFacts(
+                title,
+                failure,
+                Long.toString(timeline.seed()),
+                orElse("The state of the cluster", timeline::describe, ""),
+                beginMicros,
+                endMicros,
+                notes,
+                faults,
+                nodes,
+                GroupLanes.of(journal, operations, endMicros),
+                limited("entries of the journal", journal, Details::micros, middleMicros),
+                timeline.isRecording(),
+                OperationTable.of(limited("operations", operations, Operation::beginMicros, middleMicros)),
+                findings,
+                isCompared ? orElse("The ways of the messages", timeline::stories, List.of()) : List.of(),
+                stored.isPresent(),
+                stored.orElse(List.of()));
+    }
+
+    /** A long history can need more memory than the JVM has. The memory is free again afterwards. */
+    private <T> T orElse(String part, Supplier<T> question, T fallback) {
+        try {
+            return question.get();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            notes.add(part + " cannot be read: " + e);
+            return fallback;
+        }
+    }
+
+    /** Earlier findings belong to other tests of the cluster. */
+    private List<Finding> findingsSince(long beginMicros) {
+        return timeline.findings().stream()
+                .filter(finding -> finding.endMicros() >= beginMicros)
+                .toList();
+    }
+
+    private List<JournalEntry> journal() {
+        List<JournalEntry> entries = timeline.entries();
+        long droppedCount = timeline.droppedCount();
+        if (droppedCount > 0) {
+            notes.add(String.format(
+                    Locale.ROOT,
+                    "The journal has dropped %,d old entries, so the lanes lack roles and leaderships that began early.",
+                    droppedCount));
+        }
+        return entries;
+    }
+
+    private long end(List<JournalEntry> journal, List<Operation> operations) {
+        return LongStream.concat(
+                        journal.stream().mapToLong(Details::micros),
+                        operations.stream().mapToLong(Operation::endMicros))
+                .reduce(timeline.nowMicros(), Math::max);
+    }
+
+    /** {@return the items around a time} */
+    private <T> List<T> limited(String name, List<T> all, ToLongFunction<T> micros, long middleMicros) {
+        int most = depth == Depth.WHOLE || depth == Depth.COMPARED ? MAX_OPERATIONS : MAX_OF_A_CASE;
+        if (all.size() <= most) {
+            return all;
+        }
+        int earlierCount = (int) all.stream()
+                .filter(item -> micros.applyAsLong(item) < middleMicros)
+                .count();
+        int first = Math.max(0, Math.min(earlierCount - most / 2, all.size() - most));
+        List<T> shown = all.subList(first, first + most);
+        notes.add(String.format(
+                Locale.ROOT,
+                "The page has %,d of %,d %s: those from %.3f s to %.3f s.",
+                most,
+                all.size(),
+                name,
+                micros.applyAsLong(shown.get(0)) / 1e6,
+                micros.applyAsLong(shown.get(most - 1)) / 1e6));
+        return shown;
+    }
+}
