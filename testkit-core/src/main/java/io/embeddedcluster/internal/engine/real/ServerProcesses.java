@@ -66,7 +66,7 @@ final class ServerProcesses implements AutoCloseable {
      */
     static ServerProcesses start(ClusterPlan plan, KafkaCode code) {
         ServerProcesses started = new ServerProcesses(plan, code, LiveNodes.seedFor(plan.seed()));
-        started.processes.orClose(started::boot);
+        ProcessNodes.orClose(started::boot, started.processes::close);
         return started;
     }
 

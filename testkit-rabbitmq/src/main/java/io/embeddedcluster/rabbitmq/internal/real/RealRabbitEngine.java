@@ -73,12 +73,7 @@ public final class RealRabbitEngine extends RabbitEngine implements ProcessEngin
     public static RealRabbitEngine start(ClusterPlan plan, long seed, Map<String, String> settings) {
         RabbitProgram program = RabbitProgram.find(settings);
         RealRabbitEngine engine = new RealRabbitEngine(new ProcessNodes(LiveNodes.seedFor(seed)), plan);
-        try {
-            engine.processes.orClose(() -> engine.boot(program));
-        } catch (RuntimeException failure) {
-            engine.close();
-            throw failure;
-        }
+        ProcessNodes.orClose(() -> engine.boot(program), engine::close);
         return engine;
     }
 

@@ -54,7 +54,7 @@ public final class RealRedisEngine extends ServersEngine implements ProcessEngin
      */
     public static RealRedisEngine start(Path program, ServerPlan plan) {
         RealRedisEngine engine = new RealRedisEngine(new ProcessNodes(LiveNodes.seedFor(plan.seed())), plan);
-        engine.processes.orClose(() -> engine.boot(program));
+        ProcessNodes.orClose(() -> engine.boot(program), engine::close);
         return engine;
     }
 

@@ -143,13 +143,13 @@ public final class ProcessNodes implements AutoCloseable {
                 .orElse(false);
     }
 
-    /** Runs the steps that start a cluster. If they fail, ends all that has started. */
-    public void orClose(Runnable steps) {
+    /** Runs the steps that start a cluster. If they fail, runs {@code close}, which ends all that has started. */
+    public static void orClose(Runnable steps, Runnable close) {
         try {
             steps.run();
         } catch (RuntimeException | Error problem) {
             try {
-                close();
+                close.run();
             } catch (RuntimeException whileClosing) {
                 problem.addSuppressed(whileClosing);
             }
