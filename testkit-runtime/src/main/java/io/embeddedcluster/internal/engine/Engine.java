@@ -134,9 +134,7 @@ public interface Engine extends AutoCloseable {
     Clocks clocks();
 
     /** {@return the certificates of the nodes; only an engine with the capability has them} */
-    default Certificates certificates() {
-        throw new UnsupportedOperationException("engine " + name() + " has no certificates");
-    }
+    Certificates certificates();
 
     /** {@return what happened inside the cluster, in one order} */
     EventJournal journal();

@@ -1,8 +1,10 @@
 package io.embeddedcluster.internal.engine.admin;
 
 import io.embeddedcluster.EngineCapability;
+import io.embeddedcluster.fault.BrokerBug;
 import io.embeddedcluster.history.PushedMetrics;
 import io.embeddedcluster.internal.engine.Capability;
+import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
@@ -63,6 +65,11 @@ public abstract class AdminEngine extends LiveEngine implements KafkaEngine {
     @Override
     public final List<PushedMetrics> pushedMetrics() {
         throw lacks(EngineCapability.CLIENT_METRICS);
+    }
+
+    @Override
+    public final InjectedFault plant(BrokerBug bug, String description) {
+        throw lacks(EngineCapability.PLANTED_BUGS);
     }
 
     /** {@return the exception for a call that needs a missing capability} */

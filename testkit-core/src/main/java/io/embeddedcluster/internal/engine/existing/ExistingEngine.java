@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.AdminEngine;
 import io.embeddedcluster.internal.engine.admin.BrokerAdmin;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.CoordinatorFaults;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
@@ -139,6 +140,11 @@ final class ExistingEngine extends AdminEngine {
     @Override
     public Ensemble ensemble() {
         throw lacks(EngineCapability.ZOOKEEPER);
+    }
+
+    @Override
+    public CoordinatorFaults coordinatorFaults() {
+        throw lacks(EngineCapability.COORDINATOR_FAULTS);
     }
 
     /** Deletes the topics of the test. */

@@ -17,9 +17,7 @@ public interface CoordinatorFaults {
     void endShareSessions(String groupId, String memberId);
 
     /** Lets the locks of some members of a share group time out, and returns whether there was one; needs {@link EngineCapability#SHARE_LOCKS}. */
-    default boolean endLocks(String groupId, Predicate<String> memberIds) {
-        throw new IllegalStateException("the engine cannot end the locks of share groups");
-    }
+    boolean endLocks(String groupId, Predicate<String> memberIds);
 
     /** Aborts a transaction, and returns whether it was open. */
     boolean timeOut(String transactionalId);

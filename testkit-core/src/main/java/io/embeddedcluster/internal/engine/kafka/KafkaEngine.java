@@ -141,10 +141,7 @@ public interface KafkaEngine extends Engine {
      *
      * @param description for the journal
      */
-    default InjectedFault plant(BrokerBug bug, String description) {
-        throw new IllegalStateException(
-                "engine " + name() + " has the capability PLANTED_BUGS, but cannot plant " + bug);
-    }
+    InjectedFault plant(BrokerBug bug, String description);
 
     /** {@return the transactions} */
     Transactions transactions();
@@ -153,7 +150,5 @@ public interface KafkaEngine extends Engine {
     Ensemble ensemble();
 
     /** {@return the faults of groups and transactions; needs {@link EngineCapability#COORDINATOR_FAULTS}} */
-    default CoordinatorFaults coordinatorFaults() {
-        throw new IllegalStateException("engine " + name() + " has no faults of coordinators");
-    }
+    CoordinatorFaults coordinatorFaults();
 }

@@ -143,6 +143,11 @@ record RealCoordinatorFaults(BrokerAdmin admin, Groups groups, Transactions tran
 
     /** The first request of a new producer raises the epoch and aborts the open transaction, as a timeout does. Only its retry would take the id over. */
     @Override
+    public boolean endLocks(String groupId, Predicate<String> memberIds) {
+        throw new UnsupportedOperationException("no request ends the locks of a member at a real broker");
+    }
+
+    @Override
     public boolean timeOut(String transactionalId) {
         return transactions
                 .transaction(transactionalId)
