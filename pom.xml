@@ -416,15 +416,10 @@
         <directory>${project.basedir}/src/main/resources</directory>
       </resource>
       <resource>
-        <!-- What is published says under which terms. -->
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
+        <directory>${project.build.directory}/terms</directory>
       </resource>
     </resources>
+    <!-- With "m2e ignore", Eclipse and VS Code leave a step to Maven. See "In an IDE" in CONTRIBUTING.md. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -457,6 +452,7 @@
           <version>3.21.0</version>
         </plugin>
         <plugin>
+          <?m2e ignore?>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
@@ -482,6 +478,7 @@
         </plugin>
         <plugin>
           <!-- The stand-alone program, beside the library and not in its place: neither the library's jar nor its POM changes. -->
+          <?m2e ignore?>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
@@ -572,6 +569,7 @@
           </executions>
         </plugin>
         <plugin>
+          <?m2e ignore?>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.3</version>
@@ -734,6 +732,7 @@
           <version>3.7.0</version>
         </plugin>
         <plugin>
+          <?m2e ignore?>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
@@ -771,6 +770,33 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Each jar gets these files. They are copied, because Eclipse refuses a module if a folder above it is a resource. -->
+            <?m2e ignore?>
+            <id>terms</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/terms/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                    <include>NOTICE</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

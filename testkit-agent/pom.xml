@@ -56,10 +56,9 @@
   <build>
     <resources>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
+        <directory>${project.build.directory}/terms</directory>
         <includes>
-          <include>LICENSE</include>
+          <include>META-INF/LICENSE</include>
         </includes>
       </resource>
       <resource>

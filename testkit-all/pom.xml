@@ -102,12 +102,7 @@
     <resources>
       <resource>
         <!-- Only the program contains libraries. -->
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
+        <directory>${project.build.directory}/terms</directory>
       </resource>
     </resources>
     <plugins>

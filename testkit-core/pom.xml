@@ -183,7 +183,6 @@
                 <argument>${project.build.directory}/generated-sources/kafka</argument>
                 <argument>${kafka.schema.count}</argument>
               </arguments>
-              <sourceRoot>${project.build.directory}/generated-sources/kafka</sourceRoot>
             </configuration>
           </execution>
         </executions>
@@ -232,6 +231,24 @@
             <version>${jackson.version}</version>
           </dependency>
         </dependencies>
+      </plugin>
+      <plugin>
+        <!-- An IDE, too, learns the folder from this plugin. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>kafka-messages</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.build.directory}/generated-sources/kafka</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- Never runs here. Its dependency alone makes the reactor build the generator first, with any -T and with -am. -->

@@ -74,12 +74,7 @@
         <directory>${project.basedir}/src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-          <include>NOTICE</include>
-        </includes>
+        <directory>${project.build.directory}/terms</directory>
       </resource>
       <resource>
         <directory>${project.build.directory}/cures</directory>

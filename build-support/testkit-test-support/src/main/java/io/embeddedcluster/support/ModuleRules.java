@@ -289,6 +289,9 @@ public abstract class ModuleRules {
         members()
                 .that()
                 .areDeclaredInClassesThat(nodeCode())
+                .and()
+                .doNotHaveModifier(
+                        JavaModifier.SYNTHETIC) // The compiler of Eclipse adds a volatile field for each switch.
                 .should()
                 .notHaveModifier(JavaModifier.SYNCHRONIZED)
                 .andShould()

@@ -303,6 +303,12 @@ public abstract class PairedStream<H> implements Stream {
         return state == State.OPEN;
     }
 
+    private Runnable arrivalOf(ByteBuffer[] pieces) {
+        int size = Buffers.size(pieces);
+        long content = contentOf(pieces);
+        return () -> otherEnd().deliver(content, () -> otherEnd().arrived(pieces, size));
+    }
+
     /** A packet of this stream. */
     private class Piece implements Packet {
 
@@ -337,13 +343,9 @@ public abstract class PairedStream<H> implements Stream {
         private final int size;
 
         Bytes(ByteBuffer... pieces) {
-            this(pieces, Buffers.size(pieces), contentOf(pieces));
-        }
-
-        private Bytes(ByteBuffer[] pieces, int size, long content) {
-            super(() -> otherEnd().deliver(content, () -> otherEnd().arrived(pieces, size)));
+            super(arrivalOf(pieces));
             this.pieces = pieces;
-            this.size = size;
+            this.size = Buffers.size(pieces);
         }
 
         @Override

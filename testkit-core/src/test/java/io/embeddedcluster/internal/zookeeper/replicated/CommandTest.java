@@ -27,7 +27,9 @@ class CommandTest {
 
     @Test
     void everyKindOfCommandIsTested() {
-        assertThat(ALL).extracting(Object::getClass).containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
+        assertThat(ALL)
+                .<Class<?>>extracting(Object::getClass)
+                .containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
     }
 
     @Test
