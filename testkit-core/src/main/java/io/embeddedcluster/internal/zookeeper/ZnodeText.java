@@ -5,14 +5,13 @@ import io.embeddedcluster.internal.zookeeper.tree.EphemeralOwner;
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodePath;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodeTree;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /** Formats a tree as text: one line per znode, with its data if that is text. ZooKeeper's own znodes are left out. */
 final class ZnodeText {
 
     private static final int MAX_TEXT_CHARS = 100;
+    private static final char NOT_UTF_8 = '\uFFFD';
 
     private ZnodeText() {}
 
@@ -40,16 +39,8 @@ final class ZnodeText {
     }
 
     private static String shown(byte[] data) {
-        String text;
-        try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(data))
-                    .toString();
-        } catch (CharacterCodingException notText) {
-            return data.length + " bytes";
-        }
-        if (text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
+        String text = new String(data, StandardCharsets.UTF_8);
+        if (text.chars().anyMatch(c -> c == NOT_UTF_8 || (Character.isISOControl(c) && !Character.isWhitespace(c)))) {
             return data.length + " bytes";
         }
         String line = Secrets.hide(text).replaceAll("\\s+", " ");

@@ -70,16 +70,19 @@ record ContainerSpec(JsonObject json) {
                 .isPresent()) {
             members("ExposedPorts").keySet().forEach(port -> ports.put(numberOf(port), 0));
         }
-        members("HostConfig", "PortBindings")
-                .forEach((port, bindings) -> ports.put(
-                        numberOf(port),
-                        Pattern.compile("\"HostPort\":\"(\\d+)\"")
-                                .matcher(bindings.toString())
-                                .results()
-                                .map(fixed -> Integer.valueOf(fixed.group(1)))
-                                .max(Integer::compare)
-                                .orElse(0)));
+        members("HostConfig", "PortBindings").keySet().forEach(port -> ports.put(numberOf(port), fixedPortOf(port)));
         return ports;
+    }
+
+    private int fixedPortOf(String port) {
+        return at("HostConfig", "PortBindings", port).stream()
+                .flatMap(bindings -> bindings.getAsJsonArray().asList().stream())
+                .flatMap(binding -> at(binding.getAsJsonObject(), "HostPort").stream())
+                .map(JsonElement::getAsString)
+                .filter(fixed -> fixed.matches("\\d+"))
+                .mapToInt(Integer::parseInt)
+                .max()
+                .orElse(0);
     }
 
     private static int numberOf(String port) {

@@ -12,8 +12,9 @@ import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.MethodId;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import io.embeddedcluster.rabbitmq.internal.wire.Text;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -93,15 +94,10 @@ final class BindingEndpoints {
     }
 
     private static String encode(String text) {
-        StringBuilder encoded = new StringBuilder();
-        for (byte each : Text.bytes(text)) {
-            boolean isPlain = each > 0 && (Character.isLetterOrDigit(each) || "._-".indexOf(each) >= 0);
-            encoded.append(
-                    isPlain
-                            ? Character.toString(each)
-                            : each == ' ' ? "+" : String.format(Locale.ROOT, "%%%02X", each));
-        }
-        return encoded.toString();
+        // Latin-1 has one character for each byte, so a key need not be UTF-8. Unlike Java, RabbitMQ escapes the
+        // asterisk.
+        return URLEncoder.encode(new String(Text.bytes(text), StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
+                .replace("*", "%2A");
     }
 
     private static void add(Call call) {

@@ -6,9 +6,9 @@ import io.embeddedcluster.redis.internal.command.Information;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.command.Subscriptions;
 import io.embeddedcluster.redis.internal.data.Keyspace;
+import io.embeddedcluster.redis.internal.data.RandomId;
 import io.embeddedcluster.redis.internal.replication.ReplicationFields;
 import io.embeddedcluster.redis.internal.sentinel.Sentinel;
-import io.embeddedcluster.redis.internal.slots.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 record ServerInformation(Host host, Settings settings, RedisServer server, long startMillis) {
 
     Information sections() {
-        String runId = server.sentinel.map(Sentinel::id).orElseGet(() -> NodeId.random(host.random("run")));
+        String runId = server.sentinel.map(Sentinel::id).orElseGet(() -> RandomId.next(host.random("run")));
         Information information = new Information();
         information.add("Server", () -> process(runId));
         information.add("Clients", this::clients);

@@ -4,11 +4,11 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.redis.internal.command.RenamedCommands;
+import io.embeddedcluster.redis.internal.data.RandomId;
 import io.embeddedcluster.redis.internal.engine.ServerPlan;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
 import io.embeddedcluster.redis.internal.slots.ClusterPlan;
-import io.embeddedcluster.redis.internal.slots.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -154,6 +154,6 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
     }
 
     private String id(int index) {
-        return NodeId.random(new RandomStreams(plan.seed()).stream("id " + index));
+        return RandomId.next(new RandomStreams(plan.seed()).stream("id " + index));
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.replication;
 
+import io.embeddedcluster.redis.internal.data.RandomId;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,28 +12,19 @@ import java.util.random.RandomGenerator;
  */
 record History(String id, String oldId, long oldEnd) {
 
-    private static final int ID_LENGTH = 40;
-    private static final String NONE = "0".repeat(ID_LENGTH);
+    private static final String NONE = "0".repeat(RandomId.DIGITS);
 
     static History of(String id) {
         return new History(id, NONE, -1);
     }
 
     static History begin(RandomGenerator random) {
-        return of(newId(random));
-    }
-
-    private static String newId(RandomGenerator random) {
-        StringBuilder id = new StringBuilder();
-        while (id.length() < ID_LENGTH) {
-            id.append(Character.forDigit(random.nextInt(16), 16));
-        }
-        return id.toString();
+        return of(RandomId.next(random));
     }
 
     /** {@return the history of a server that begins its own stream after this offset} */
     History next(long offset, RandomGenerator random) {
-        return next(offset, newId(random));
+        return next(offset, RandomId.next(random));
     }
 
     /** {@return the history of a server whose stream has another name after this offset} */

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.slots;
 import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.DiskFile;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.redis.internal.data.RandomId;
 import io.embeddedcluster.redis.internal.replication.Directory;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.nio.ByteBuffer;
@@ -94,7 +95,7 @@ public final class ClusterMember {
                 host.clock()::millis);
         Surroundings around = new Surroundings(settings, rules, table, server, bus, host.clock()::millis, random);
         this.core = new ClusterCore(around, !isKnown && seat.isConnected());
-        this.admin = new ClusterAdmin(core, () -> NodeId.random(random));
+        this.admin = new ClusterAdmin(core, () -> RandomId.next(random));
         this.lines = new NodeLines(
                 table,
                 millis -> millis + host.clock().wallMillis() - host.clock().millis());

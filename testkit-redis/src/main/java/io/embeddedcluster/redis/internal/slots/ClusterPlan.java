@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.slots;
 
+import io.embeddedcluster.redis.internal.data.RandomId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -24,7 +25,7 @@ public final class ClusterPlan {
     public ClusterPlan(List<NodeAddress> addresses, int masterCount, RandomGenerator random) {
         this.addresses = List.copyOf(addresses);
         this.masterCount = masterCount;
-        addresses.forEach(address -> ids.add(NodeId.random(random)));
+        addresses.forEach(address -> ids.add(RandomId.next(random)));
     }
 
     /** {@return the place of a node, by its index in the list of addresses} */

@@ -34,9 +34,7 @@ public final class Json {
 
     /** {@return the remaining bytes as text} The position of the buffer stays as it is. */
     public static String text(ByteBuffer bytes) {
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(bytes.position(), copy);
-        return new String(copy, StandardCharsets.UTF_8);
+        return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
     /** {@return a member that must exist, as text} */

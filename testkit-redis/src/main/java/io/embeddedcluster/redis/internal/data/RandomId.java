@@ -1,16 +1,17 @@
-package io.embeddedcluster.redis.internal.slots;
+package io.embeddedcluster.redis.internal.data;
 
 import java.util.random.RandomGenerator;
 
-/** Makes the ids of nodes. */
-public final class NodeId {
+/** Makes the ids of nodes, of their runs, and of replication streams. */
+public final class RandomId {
 
-    private static final int DIGITS = 40;
+    /** The length of an id. */
+    public static final int DIGITS = 40;
 
-    private NodeId() {}
+    private RandomId() {}
 
     /** {@return a new id: 40 hexadecimal digits} */
-    public static String random(RandomGenerator random) {
+    public static String next(RandomGenerator random) {
         char[] digits = new char[DIGITS];
         for (int index = 0; index < DIGITS; index++) {
             digits[index] = Character.forDigit(random.nextInt(16), 16);
