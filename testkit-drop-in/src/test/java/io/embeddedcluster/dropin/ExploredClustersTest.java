@@ -375,7 +375,7 @@ class ExploredClustersTest {
     static class BuilderTestCase {
         @Test
         void test() {
-            try (RedisCluster redis = RedisCluster.builder().singleServer().start()) {
+            try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").singleServer().start()) {
                 counts(redis.addresses());
             }
         }
@@ -385,7 +385,7 @@ class ExploredClustersTest {
     static class QuarkusTestCase extends BuilderTestCase {}
 
     static class StaticBuilderTestCase {
-        static final RedisCluster REDIS = RedisCluster.builder().singleServer().start();
+        static final RedisCluster REDIS = RedisCluster.builder().config("appendonly", "yes").singleServer().start();
 
         @Test
         void test() {

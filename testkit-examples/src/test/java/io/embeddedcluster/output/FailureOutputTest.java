@@ -102,7 +102,7 @@ class FailureOutputTest {
         assertThat(outputs.endingWith(".html")).contains("anna", "coat", "[hidden]");
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, history = true)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, history = true, config = "appendonly=yes")
     static class RedisSecretsTestCase {
         @Test
         void test(RedisCluster redis) {
@@ -144,7 +144,7 @@ class FailureOutputTest {
                 .contains("\"author\":\"anna\"", "forged");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ChaosOutputTestCase {
         @ChaosTest(runs = 2)
         void test() {

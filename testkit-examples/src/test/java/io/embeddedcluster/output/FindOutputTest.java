@@ -49,7 +49,7 @@ class FindOutputTest {
         assertThat(outputs.endingWith(".output.txt")).contains("forged");
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     static class FormSecretTestCase {
 
         @ExploreTest(except = {"close", "late", "outage", "request", "answer-", "no-answer", "then"})
@@ -107,7 +107,7 @@ class FindOutputTest {
                 .contains("but was: \"2\"");
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     static class KeySecretTestCase {
         @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisCluster redis) {
@@ -115,7 +115,7 @@ class FindOutputTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     static class AgainTestCase {
         @Test
         void test(World world, RedisCluster redis) {

@@ -34,6 +34,9 @@ import java.util.TreeMap;
  */
 public final class RedisClusterBuilder extends BuilderWithDefaults {
 
+    /** The default of Redis. */
+    private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
+
     /** The largest number of masters. */
     public static final int MAX_MASTERS = 16;
 
@@ -159,14 +162,14 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
         return this;
     }
 
-    /** Sets when the servers sync their append-only files; {@link AppendFsync#EVERYSEC} by default. */
+    /** Gives the servers append-only files, and sets when they sync them. */
     public RedisClusterBuilder appendFsync(AppendFsync when) {
         return config("appendfsync", when.name().toLowerCase(Locale.ROOT));
     }
 
     /**
-     * Sets a config of all servers, with its name in {@code redis.conf}. By default, {@code appendonly} is {@code yes} unless {@code save} is set, and {@code
-     * cluster-node-timeout} is 1,000 milliseconds, so that a test need not wait long until a replica replaces its master.
+     * Sets a config of all servers, with its name in {@code redis.conf}. As in Redis, a server writes only snapshots unless {@code appendonly} is {@code yes}.
+     * By default, {@code cluster-node-timeout} is 1,000 milliseconds, so that a test need not wait long until a replica replaces its master.
      * Several calls with {@code rename-command} add up.
      *
      * @throws IllegalArgumentException if there is no such config, or if it does not take the value
@@ -253,7 +256,7 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
     }
 
     private RedisCluster startServers() {
-        return new RedisCluster(new RedisEngine(plan(withDefaults())));
+        return new RedisCluster(new RedisEngine(plan()));
     }
 
     private RedisCluster startRealServers(boolean isRecorded) {
@@ -261,7 +264,7 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
             throw new IllegalArgumentException((isRecorded ? "history: true" : "config: aof-sync-on-wait")
                     + " with the engine redis (expected: the engine embedded, which alone has it)");
         }
-        ServerPlan plan = plan(new TreeMap<>(config));
+        ServerPlan plan = plan();
         return new RedisCluster(RealRedisEngine.start(RedisProgram.find(defaultSettings()), plan));
     }
 
@@ -273,30 +276,22 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
         return masterCount() * (1 + replicasPerMaster.orElse(isCluster ? 1 : 0));
     }
 
-    private ServerPlan plan(Map<String, String> all) {
+    private ServerPlan plan() {
         if (sentinelCount > 0 && (isCluster || serverCount() == 1)) {
             throw new IllegalArgumentException(
                     "sentinels: " + sentinelCount + (isCluster ? " for a Redis Cluster" : " without replicas")
                             + " (expected: one master without a cluster, and at least one replica that they can promote)");
         }
+        Map<String, String> all = new TreeMap<>(config);
+        all.putIfAbsent("appendonly", config.containsKey("appendfsync") ? "yes" : "no");
         // A server that has an append-only file never loads a snapshot.
-        all.putIfAbsent(
-                "appendonly",
-                config.getOrDefault("save", "").isEmpty() || config.containsKey("appendfsync") ? "yes" : "no");
+        if ("no".equalsIgnoreCase(all.get("appendonly"))) {
+            all.putIfAbsent("save", SAVE_POINTS);
+        }
         SentinelSpec sentinels = SentinelSpec.of(sentinelCount, sentinelConfig);
         sentinels.requireHostsMatch(all.getOrDefault(HostNames.OF_REPLICA, ""));
         return new ServerPlan(
                 isCluster, masterCount(), serverCount(), all, seed, sentinels, hasTls, List.copyOf(logins));
-    }
-
-    /** Clients such as Redisson wait for an append-only file if they see one. They must not wait long for a file that the test has not asked for. */
-    private Map<String, String> withDefaults() {
-        Map<String, String> all = new TreeMap<>(config);
-        if (!config.containsKey("appendonly") && !config.containsKey("appendfsync")) {
-            all.putIfAbsent("aof-sync-on-wait", "yes");
-        }
-
-        return all;
     }
 
     private static int inRange(String name, int value, int least, int most) {

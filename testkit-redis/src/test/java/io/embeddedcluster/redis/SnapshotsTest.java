@@ -38,6 +38,17 @@ class SnapshotsTest {
     }
 
     @Test
+    void byDefaultAKillLosesTheDataAndAShutdownKeepsIt() {
+        try (RedisCluster redis = RedisCluster.builder().singleServer().start()) {
+            ask(redis, client -> client.set("lost", "1"));
+            assertThat(keysAfter(redis, ClusterNode::kill)).isEmpty();
+
+            ask(redis, client -> client.set("kept", "2"));
+            assertThat(keysAfter(redis, ClusterNode::shutdown)).containsOnly("kept");
+        }
+    }
+
+    @Test
     void killLosesTheWritesSinceTheLastSnapshotAndAShutdownLosesNothing() {
         try (RedisCluster redis = start("1 2")) {
             ask(redis, client -> client.mset("a", "1", "b", "2"));
@@ -89,7 +100,7 @@ class SnapshotsTest {
         try (RedisCluster redis = RedisCluster.builder()
                 .singleServer()
                 .replicasPerMaster(1)
-                .config("save", savePoints)
+                .config("save", savePoints).config("appendonly", savePoints.isEmpty() ? "yes" : "no")
                 .start()) {
             try (Jedis client = RawConnections.jedis(redis.node(1))) {
                 client.functionLoad(

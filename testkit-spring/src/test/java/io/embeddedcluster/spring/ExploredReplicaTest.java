@@ -96,7 +96,7 @@ class ExploredReplicaTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     @DirtiesContext
     abstract static class Ordering {
         @Autowired

@@ -259,7 +259,7 @@ class ExploredRestartTest {
     }
 
     @SpringBootTest(classes = {RedisShipper.class, Store.class})
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class RedisTestCase extends Ordering {
         @Autowired
         StringRedisTemplate shop;

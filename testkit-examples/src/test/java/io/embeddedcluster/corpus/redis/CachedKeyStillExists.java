@@ -15,7 +15,7 @@ import redis.clients.jedis.Jedis;
  */
 @EmbeddedRedis(
         cluster = false,
-        config = {"maxmemory=100mb", "maxmemory-policy=allkeys-lru"})
+        config = {"appendonly=yes", "maxmemory=100mb", "maxmemory-policy=allkeys-lru"})
 class CachedKeyStillExists extends OrderDesk {
 
     @Override

@@ -13,7 +13,7 @@ import io.lettuce.core.api.StatefulRedisConnection;
  * @see <a href="https://github.com/redis/redis-py/issues/261">redis/redis-py#261</a>
  *     The report differs: redis-py, not Lettuce.
  */
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class ClientRepeatsAnIncrement extends Entry {
 
     @ExploreTest

@@ -17,7 +17,7 @@ import redis.clients.jedis.Jedis;
  * @see <a href="https://github.com/redis/redis/issues/6062">redis/redis#6062</a>
  *     The report differs: a manual Sentinel failover, not Redis Cluster.
  */
-@EmbeddedRedis(config = "cluster-node-timeout=500")
+@EmbeddedRedis(config = {"appendonly=yes", "cluster-node-timeout=500"})
 class FailoverLosesAWrite extends Entry {
 
     @ExploreTest

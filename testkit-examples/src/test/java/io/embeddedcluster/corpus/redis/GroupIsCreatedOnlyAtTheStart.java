@@ -25,7 +25,7 @@ import redis.clients.jedis.resps.StreamEntry;
  *
  * @see <a href="https://github.com/comet-ml/opik/pull/5525">comet-ml/opik#5525</a>
  */
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class GroupIsCreatedOnlyAtTheStart extends Entry {
 
     private static final StreamEntryID FIRST = new StreamEntryID(0, 0);

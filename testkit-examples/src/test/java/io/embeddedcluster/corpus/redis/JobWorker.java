@@ -14,7 +14,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ListDirection;
 
 /** A worker that must do each job of a queue at least once. */
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 abstract class JobWorker extends Entry {
 
     void enqueue(Jedis redis, String job) {

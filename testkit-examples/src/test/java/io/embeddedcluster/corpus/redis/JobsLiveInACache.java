@@ -14,7 +14,7 @@ import redis.clients.jedis.Jedis;
  */
 @EmbeddedRedis(
         cluster = false,
-        config = {"maxmemory=100mb", "maxmemory-policy=volatile-lru"})
+        config = {"appendonly=yes", "maxmemory=100mb", "maxmemory-policy=volatile-lru"})
 class JobsLiveInACache extends JobWorker {
 
     @Override

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
  * @see <a href="https://github.com/pikkujs/pikku/issues/1742">pikkujs/pikku#1742</a>
  *     The report differs: its leases and results are in databases.
  */
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class LockExpiresBeforeTheWrite extends Entry {
 
     private static final String AS_OWNER =

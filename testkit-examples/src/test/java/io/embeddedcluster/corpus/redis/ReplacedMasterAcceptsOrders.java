@@ -15,7 +15,7 @@ import redis.clients.jedis.Jedis;
  *
  * @see <a href="https://github.com/apecloud/kubeblocks/issues/5107">apecloud/kubeblocks#5107</a>
  */
-@EmbeddedRedis(cluster = false, replicasPerMaster = 2, sentinels = 3)
+@EmbeddedRedis(cluster = false, replicasPerMaster = 2, sentinels = 3, config = "appendonly=yes")
 class ReplacedMasterAcceptsOrders extends OrderDesk {
 
     @Override

@@ -14,7 +14,7 @@ import redis.clients.jedis.Jedis;
  * @see <a href="https://github.com/redis/redis-py/issues/460">redis/redis-py#460</a>
  *     The report differs: the pool of the client keeps the old master.
  */
-@EmbeddedRedis(cluster = false, replicasPerMaster = 2, sentinels = 3)
+@EmbeddedRedis(cluster = false, replicasPerMaster = 2, sentinels = 3, config = "appendonly=yes")
 class SentinelIsAskedOnce extends OrderDesk {
 
     @Override

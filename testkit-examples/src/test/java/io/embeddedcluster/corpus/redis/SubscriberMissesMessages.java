@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  *
  * @see <a href="https://github.com/django/channels/issues/1717">django/channels#1717</a>
  */
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class SubscriberMissesMessages extends Entry {
 
     @ExploreTest

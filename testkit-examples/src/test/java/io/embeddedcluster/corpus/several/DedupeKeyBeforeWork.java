@@ -23,7 +23,7 @@ import redis.clients.jedis.params.SetParams;
  *     The report differs: the excerpt does not say how the keys got there first.
  */
 @EmbeddedCluster(topics = @Topic(name = "orders"))
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class DedupeKeyBeforeWork extends Entry {
 
     @ExploreTest

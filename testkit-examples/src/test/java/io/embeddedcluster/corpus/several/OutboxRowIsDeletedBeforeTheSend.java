@@ -22,7 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * @see <a href="https://github.com/abpframework/abp/issues/24340">abpframework/abp#24340</a>
  */
 @EmbeddedCluster(topics = @Topic(name = "orders"))
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class OutboxRowIsDeletedBeforeTheSend extends Entry {
 
     @ExploreTest

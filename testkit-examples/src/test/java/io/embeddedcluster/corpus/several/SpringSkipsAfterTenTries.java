@@ -24,7 +24,7 @@ import org.springframework.kafka.annotation.KafkaListener;
  */
 @SpringBootTest(classes = SpringSkipsAfterTenTries.Counter.class, properties = "spring.config.name=shipping")
 @EmbeddedCluster(topics = @Topic(name = "orders"))
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class SpringSkipsAfterTenTries extends Entry {
 
     @EnableAutoConfiguration

@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Import;
 @SpringBootTest(properties = "spring.config.name=shipping")
 @Import(OrdersAreShippedOnceTest.Surroundings.class)
 @EmbeddedCluster(brokers = 3, topics = @Topic(name = "orders", partitions = 3, config = "min.insync.replicas=2"))
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class OrdersAreShippedOnceTest {
 
     @Autowired

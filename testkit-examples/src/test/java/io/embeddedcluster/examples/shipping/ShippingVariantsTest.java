@@ -64,7 +64,7 @@ class ShippingVariantsTest {
     /** The table has no unique key on the order. The seed makes sure that Redis loses its power in some run. */
     @DirtiesContext
     @TestPropertySource(properties = "order.constraint=NOT NULL")
-    @EmbeddedRedis(cluster = false, seed = 1)
+    @EmbeddedRedis(cluster = false, seed = 1, config = "appendonly=yes")
     @EmbeddedCluster(
             brokers = 3,
             seed = 1,

@@ -48,7 +48,7 @@ class ExploredSpringTest {
 
     @SpringBootTest(classes = Counter.class, properties = "spring.config.name=shipping")
     @EmbeddedCluster(topics = @Topic(name = "orders"))
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CounterTestCase {
         @Test
         void counts(@Autowired Counter counter, World world, KafkaProducer<String, String> shop) throws Exception {

@@ -65,7 +65,7 @@ public @interface EmbeddedRedis {
     /** {@return the users as which clients must log in; injected clients log in as the first user} */
     RedisUser[] users() default {};
 
-    /** {@return when the servers sync their append-only files} */
+    /** {@return when the servers sync their append-only files} With the default, they have these files only if {@link #config} has {@code appendonly=yes}. */
     AppendFsync appendFsync() default AppendFsync.EVERYSEC;
 
     /** {@return configs of all servers, each as {@code key=value}, named as in {@code redis.conf}} */

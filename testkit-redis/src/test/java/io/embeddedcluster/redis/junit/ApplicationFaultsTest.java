@@ -148,7 +148,7 @@ class ApplicationFaultsTest {
         assertThat(failures(run(ClusterTestCase.class, "meetsBothFaultTypes"))).isEmpty();
     }
 
-    @EmbeddedRedis(lifetime = Lifetime.METHOD, config = "cluster-node-timeout=5000")
+    @EmbeddedRedis(lifetime = Lifetime.METHOD, config = {"appendonly=yes", "cluster-node-timeout=5000"})
     static class ClusterTestCase {
 
         @ChaosTest(runs = 1, everyMillis = 20, faults = FaultKind.LAG, applicationFaults = ApplicationFault.MOVE_SLOT)
@@ -186,7 +186,7 @@ class ApplicationFaultsTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 1, lifetime = Lifetime.METHOD)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 1, lifetime = Lifetime.METHOD, config = "appendonly=yes")
     static class SingleTestCase {
 
         /** The wrong application waits for this time, and does not look at the result. */

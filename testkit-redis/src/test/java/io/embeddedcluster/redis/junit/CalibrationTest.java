@@ -48,7 +48,7 @@ class CalibrationTest {
         return summary(results);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     abstract static class Cart {
         @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisCluster redis) {
@@ -136,7 +136,7 @@ class CalibrationTest {
                 .isEqualTo("4711+");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class BorrowingTestCase {
         static final Path FILE = Path.of("target", "stock.txt");
 

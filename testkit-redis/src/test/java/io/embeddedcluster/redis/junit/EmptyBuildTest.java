@@ -55,7 +55,7 @@ class EmptyBuildTest {
         assertThat(explore(WithoutClusterTestCase.class).isGreen()).isTrue();
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class IdleTestCase {
         @Test
         void isIdle(RedisCluster redis) {

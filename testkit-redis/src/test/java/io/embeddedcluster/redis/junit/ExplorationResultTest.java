@@ -43,7 +43,7 @@ class ExplorationResultTest {
                 .contains("the settings let notes fail the build.\nNote: ");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CarelessTestCase {
         @ExploreTest(except = {"close", "late", "outage", "restart", "loading", "then"})
         void test(World world, RedisCluster redis) {
@@ -59,7 +59,7 @@ class ExplorationResultTest {
                 .doesNotContain("Note: ");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class IdempotentTestCase {
 
         @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
@@ -80,7 +80,7 @@ class ExplorationResultTest {
                 .contains("no case could be judged, because none is left");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class DirectTestCase {
         @ExploreTest(except = {"close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisClient client) {
@@ -98,7 +98,7 @@ class ExplorationResultTest {
                 .contains("no case could be judged", "If a table or a file survives a run");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class SurvivingTestCase {
 
         static final AtomicInteger ROW_COUNT = new AtomicInteger();
@@ -119,7 +119,7 @@ class ExplorationResultTest {
                         "the test passed before the fault was over: outage [1]");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class BriefTestCase {
         @ExploreTest(except = {"answer", "close", "request", "restart", "long-", "-of-"})
         void test(World world, RedisClient client) {
@@ -143,7 +143,7 @@ class ExplorationResultTest {
                 .doesNotContain("Line 2 of");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class AcceptedTestCase {
         @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisCluster redis) {

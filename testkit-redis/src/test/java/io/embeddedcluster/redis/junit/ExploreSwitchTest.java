@@ -70,7 +70,7 @@ class ExploreSwitchTest {
         assertThat(summaries(results)).isEmpty();
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class ShopTestCase {
         @WorldResource
@@ -120,7 +120,7 @@ class ExploreSwitchTest {
                 .toList();
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class TwoBugsTestCase {
         @Test
         void counts(RedisCluster redis, RedisClient reader) {
@@ -148,19 +148,19 @@ class ExploreSwitchTest {
 
     static class MixedTestCase {
         @RepeatedTest(2)
-        @EmbeddedRedis(cluster = false)
+        @EmbeddedRedis(cluster = false, config = "appendonly=yes")
         void adds(RedisCluster redis) {
             retrying(redis, client -> assertThat(client.sadd("cart", "coat")).isLessThan(2));
         }
 
         @ExploreTest
-        @EmbeddedRedis(cluster = false)
+        @EmbeddedRedis(cluster = false, config = "appendonly=yes")
         void explores(RedisCluster redis) {
             adds(redis);
         }
 
         @Test
-        @EmbeddedRedis(cluster = false)
+        @EmbeddedRedis(cluster = false, config = "appendonly=yes")
         void fails() {
             throw new AssertionError("always fails");
         }
@@ -174,7 +174,7 @@ class ExploreSwitchTest {
         assertThat(Explorations.file(results).toString()).contains("the cleanup sees a wrong count");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CleanupTestCase {
 
         @Test

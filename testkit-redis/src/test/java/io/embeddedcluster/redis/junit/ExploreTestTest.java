@@ -90,7 +90,7 @@ WRONG  Key count has "2", and "1" without faults.
                         "{\"name\":\"lose-answer at the middle INCR of key count\",\"faults\":[{\"moment\":\"INCR of key count\",\"call\":1,\"fault\":\"lose-answer\"}],\"result\":\"FOUND\",\"failure\":\"WRONG  Key count ");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CounterTestCase {
         @ExploreTest(except = {"late", "outage", "GET", "restart"})
         void test(RedisCluster redis) {
@@ -98,7 +98,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class RepeatingTestCase {
         @Test
         void test(World world, RedisCluster redis) {
@@ -116,7 +116,7 @@ WRONG  Key count has "2", and "1" without faults.
                         "#a-mark-hides-undone-work");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class MarkingTestCase {
         @ExploreTest(except = "START")
         void test(World world) {
@@ -146,7 +146,7 @@ WRONG  Key count has "2", and "1" without faults.
         assertThat(cases(results)).isNotEmpty().noneMatch(name -> name.contains("kill-instance-after"));
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class EndsDuringItsEffectTestCase {
         private final CompletableFuture<String> order = new CompletableFuture<>();
         private final CompletableFuture<String> mailed = new CompletableFuture<>();
@@ -177,7 +177,7 @@ WRONG  Key count has "2", and "1" without faults.
         assertThat(failures(run(FilterTestCase.class, WITHOUT_WORKERS))).allMatch(ExploreTestTest::isWithoutResult);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class FilterTestCase {
         @ExploreTest(seconds = 1)
         void test(World world, RedisClient client) {
@@ -206,7 +206,7 @@ WRONG  Key count has "2", and "1" without faults.
         assertThat(parts).containsExactlyInAnyOrderElementsOf(all);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class RandomKeyTestCase {
         @ExploreTest(except = {"late", "outage"})
         void test(RedisCluster redis) {
@@ -230,7 +230,7 @@ WRONG  Key count has "2", and "1" without faults.
                 .contains(" 2 with a bug, ", "  bug like an earlier case: ", "  passed: lose-request [1]");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ParallelTestCase {
         private static final AtomicInteger RUNS = new AtomicInteger();
         private static final CountDownLatch OVERLAP = new CountDownLatch(2);
@@ -264,7 +264,7 @@ WRONG  Key count has "2", and "1" without faults.
         return String.valueOf(failure.getMessage()).contains("no case could be judged");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class DirectTestCase {
         @ExploreTest(except = {"late", "outage"})
         void test(RedisClient client) {
@@ -272,7 +272,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ErrorAsValueTestCase {
         @ExploreTest(seconds = 1)
         void test(RedisClient client) {
@@ -288,7 +288,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class HastyTestCase {
         @ExploreTest(except = {"answer", "close", "request", "restart", "long-", "-of-"})
         void test(RedisCluster redis) {
@@ -310,7 +310,7 @@ WRONG  Key count has "2", and "1" without faults.
         assertThat(summary(results)).contains("the fault reached the test's own call: lose-master [1]");
     }
 
-    @EmbeddedRedis(config = "cluster-node-timeout=500")
+    @EmbeddedRedis(config = {"appendonly=yes", "cluster-node-timeout=500"})
     static class SetupTestCase {
         @ExploreTest(
                 seconds = 1,
@@ -331,7 +331,7 @@ WRONG  Key count has "2", and "1" without faults.
         assertThat(summary(results)).contains("  passed: lose-message [");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class SubscribersTestCase {
         @ExploreTest(seconds = 1, except = "PUBLISH")
         void test(RedisCluster redis, RedisClient client) {
@@ -352,7 +352,7 @@ WRONG  Key count has "2", and "1" without faults.
         assertThat(summary(results)).contains("failed, and no rule shows a bug: very-late-answer [1]");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ClosingTestCase {
         @ExploreTest(
                 seconds = 1,
@@ -412,7 +412,7 @@ WRONG  Key count has "2", and "1" without faults.
                 .contains("seconds: soon (expected: ");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class FailingTestCase {
         @ExploreTest
         void test(RedisClient client) {
@@ -420,7 +420,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class FlakyTestCase {
         private static final AtomicInteger RUNS = new AtomicInteger();
 
@@ -430,7 +430,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class IdleTestCase {
         @ExploreTest
         void test(RedisCluster redis) {
@@ -438,7 +438,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class BusyTestCase {
         @ExploreTest
         void test(RedisCluster redis) {
@@ -455,7 +455,7 @@ WRONG  Key count has "2", and "1" without faults.
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class MisspeltTestCase {
         @ExploreTest(except = "meteor")
         void test(RedisCluster redis) {

@@ -50,7 +50,7 @@ class ExploredStartTest {
                 .contains(" 1 with a bug, ", "give the first @BeforeEach method a parameter World world");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     abstract static class Gate {
 
         final Set<String> blocked = ConcurrentHashMap.newKeySet();

@@ -48,7 +48,7 @@ class ExploredSuiteTest {
                 .hasSize(2);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class SameBugTestCase {
         @BeforeEach
         void reset(RedisCluster redis) {
@@ -97,7 +97,7 @@ class ExploredSuiteTest {
                 .containsSubsequence("#aIsLong: no bug", "#bIsShort: not explored, because the time of");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class LimitedTestCase {
         @Test

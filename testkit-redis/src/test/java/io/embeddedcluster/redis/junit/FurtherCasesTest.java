@@ -67,7 +67,7 @@ class FurtherCasesTest {
     }
 
     /** After an error, the shipper moves an order from its durable outbox into its memory, and ships this order last. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class BufferTestCase {
         private final Queue<Integer> outbox = new ConcurrentLinkedQueue<>(List.of(1, 2, 3));
         private final Set<Integer> shipped = ConcurrentHashMap.newKeySet();
@@ -101,7 +101,7 @@ class FurtherCasesTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     abstract static class Shipping {
 
         private static final int ORDER_COUNT = 7;

@@ -64,7 +64,7 @@ class LateFailuresTest {
     }
 
     /** Each start of the instance sends one mail. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     abstract static class Mailer {
         private final AtomicInteger starts = new AtomicInteger();
 

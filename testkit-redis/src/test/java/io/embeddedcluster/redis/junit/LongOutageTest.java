@@ -72,7 +72,7 @@ class LongOutageTest {
                 .doesNotContain("long-outage");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     abstract static class Writing {
 
         final CompletableFuture<Boolean> written = new CompletableFuture<>();
@@ -171,7 +171,7 @@ class LongOutageTest {
     }
 
     /** The client repeats its read only after ten seconds, when the key has rightly expired. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class LateReadTestCase {
         @ExploreTest
         void test(RedisCluster redis) throws InterruptedException {

@@ -39,7 +39,7 @@ class MisfitsTest {
     @TempDir
     private Path folder;
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CounterTestCase {
         @ExploreTest(except = {"GET", "close", "late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) {

@@ -92,7 +92,7 @@ class NoFalseAlarmTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class SlowErrorTestCase {
         @ExploreTest(except = {"restart", "late", "outage", "close", "loading", "request"})
         void test(RedisCluster redis) {

@@ -90,7 +90,7 @@ class OutsideServerTest {
                 .doesNotContain("  Fault  ");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class PayingTestCase {
         @Test
         void test(RedisCluster redis) {
@@ -121,7 +121,7 @@ class OutsideServerTest {
         assertThat(callCount()).isGreaterThan(3);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class LinkedTestCase {
         @Test
         void test(World world, RedisCluster redis) {
@@ -136,7 +136,7 @@ class OutsideServerTest {
         assertRefused(explore(LinkedTestCase.class, ALONE), 1);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class RefundingTestCase {
         @Test
         void test(RedisCluster redis) throws IOException {
@@ -160,7 +160,7 @@ class OutsideServerTest {
     }
 
     /** With its {@code @AfterAll} method, this class has all its runs in its own JVM. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ConnectedTestCase {
         private static Jedis service;
 
@@ -205,7 +205,7 @@ class OutsideServerTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ProcessTestCase {
         private Process payer;
 

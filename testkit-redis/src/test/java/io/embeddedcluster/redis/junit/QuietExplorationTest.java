@@ -63,7 +63,7 @@ class QuietExplorationTest {
                 .contains("To accept this find");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class GreenTestCase {
         @ExploreTest(except = {"GET", "close", "late", "outage", "answer", "restart", "then"})
         void test(RedisCluster redis) {
@@ -72,7 +72,7 @@ class QuietExplorationTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class RedTestCase {
         @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisCluster redis) {

@@ -121,7 +121,7 @@ class RedisChaosTest {
         assertThat(entries(results, "shrinking")).isEmpty();
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class ShortTestCase {
         @ChaosTest(runs = 2, everyMillis = 600_000)
         void test(RedisClient client) {
@@ -132,7 +132,7 @@ class RedisChaosTest {
     /** Users keep seeds in their tests, so a new kind of fault must not join the default schedule. */
     @Test
     void seedKeepsItsFaults() {
-        try (RedisCluster redis = RedisCluster.builder().singleServer().start();
+        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").singleServer().start();
                 Fault schedule = redis.faults()
                         .schedule(7)
                         .only(1, 2, 3, 4, 5, 6)
@@ -149,7 +149,7 @@ class RedisChaosTest {
 
     @Test
     void eventOfRedisEndsAFault() {
-        try (RedisCluster redis = RedisCluster.builder().start()) {
+        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").start()) {
             ClusterNode master = redis.masterOf("cart");
             redis.await().isFullyReplicated();
 

@@ -86,7 +86,7 @@ class RetriedBuildTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD, config = "appendonly=yes")
     static class SwitchedTestCase {
         @Test
         void test(RedisCluster redis) {
@@ -102,7 +102,7 @@ class RetriedBuildTest {
         assertThat(retried.testEvents().count()).isZero();
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class AnnotatedTestCase {
         @ExploreTest
         void test(RedisCluster redis) {
@@ -121,7 +121,7 @@ class RetriedBuildTest {
         assertThatOnlyTheExplorationHasFailed(retried);
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class FlakyTestCase {
         private static final AtomicInteger RUNS = new AtomicInteger();
 
@@ -144,7 +144,7 @@ class RetriedBuildTest {
         assertThat(summaries(retried)).singleElement().asString().contains("#test: no bug");
     }
 
-    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD)
+    @EmbeddedRedis(cluster = false, lifetime = Lifetime.METHOD, config = "appendonly=yes")
     static class FlakyOrdinaryTestCase {
         private static final AtomicInteger RUNS = new AtomicInteger();
 
@@ -170,7 +170,7 @@ class RetriedBuildTest {
                 .orElseThrow();
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class StormTestCase {
         @ChaosTest(runs = 1, shrinkSeconds = 0)
         void test() {
@@ -186,7 +186,7 @@ class RetriedBuildTest {
                 .contains(KEPT + "0 of 2 runs had a fault");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CalmTestCase {
         @ChaosTest(runs = 2, everyMillis = 600_000)
         void test() {}

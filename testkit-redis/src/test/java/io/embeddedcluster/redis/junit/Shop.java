@@ -20,7 +20,7 @@ import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The frame of a small application with background threads. Its threads outlive the test method, as in an application context. */
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 abstract class Shop {
     static final List<String> ORDERS = List.of("coat", "hat", "scarf");
 

@@ -33,7 +33,7 @@ class StaticStateTest {
                 .contains("the static field MailTestCase.SENT keeps the data of earlier runs");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class MailTestCase {
         private static final Set<String> SENT = ConcurrentHashMap.newKeySet();
 

@@ -83,7 +83,7 @@ class WorkersTest {
                 .orElseThrow()));
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CounterTestCase {
         private static final List<RedisCluster> RUNS = new CopyOnWriteArrayList<>();
 
@@ -103,7 +103,7 @@ class WorkersTest {
     }
 
     /** The run that shows the find lasts as long as the whole exploration may. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class SlowFindTestCase {
         private static final int SECONDS = 3;
 
@@ -128,7 +128,7 @@ class WorkersTest {
         assertThat(summary(results)).contains(" s: 3 passed, ");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class QuickTestCase {
         @ExploreTest(except = {"late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) {
@@ -137,7 +137,7 @@ class WorkersTest {
     }
 
     /** Its timer is longer than the deadline of the outer test. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class PatientTestCase {
         @ExploreTest(except = {"late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) throws InterruptedException {
@@ -171,7 +171,7 @@ class WorkersTest {
         });
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class LateBugTestCase {
         @ExploreTest(except = {"GET", "close", "late", "outage", "request", "restart", "loading", "then"})
         void test(RedisCluster redis) throws InterruptedException {
@@ -189,7 +189,7 @@ class WorkersTest {
                 .containsExactly("lose-request at the middle RPUSH of key parcels, again");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     abstract static class Packing {
         /** Lets another thread pack one parcel, and waits longer for it than a short run lasts. */
         static void packs(RedisCluster redis, int tries) {
@@ -235,7 +235,7 @@ class WorkersTest {
     }
 
     /** After an error, the application counts short sleeps for 12 s. With long jumps, they would need three minutes. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class CountedSleepsTestCase {
         @ExploreTest(except = {"answer", "close", "outage", "restart", "then"})
         void test(RedisCluster redis) throws InterruptedException {
@@ -280,7 +280,7 @@ class WorkersTest {
     }
 
     /** A rule at the edge runs on the thread of the node. It throws its exception only in a worker, and only after a fault. */
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class DefectTestCase {
         @ExploreTest(except = {"close", "late", "outage", "restart", "loading", "then"})
         void test(RedisCluster redis) {
@@ -301,7 +301,7 @@ class WorkersTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class FatalTestCase {
         private static final String END = "fatal.end";
 
@@ -346,7 +346,7 @@ class WorkersTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class StaticFieldTestCase {
         @WorldResource
         private static RedisCluster redis;
@@ -362,7 +362,7 @@ class WorkersTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     static class PerClassTestCase {
         private int runCount;
@@ -389,7 +389,7 @@ class WorkersTest {
         assertThat(summary(inWorkers)).contains(" s: 1 passed, ").doesNotContain("The cases run");
     }
 
-    @EmbeddedRedis(cluster = false)
+    @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     static class TallyTestCase {
         private static final List<Integer> TALLIES = new CopyOnWriteArrayList<>();
         private static final List<RedisCluster> RUNS = new CopyOnWriteArrayList<>();

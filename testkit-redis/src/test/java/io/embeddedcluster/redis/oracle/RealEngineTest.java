@@ -25,7 +25,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class RealEngineTest {
 
     private static RedisClusterBuilder real() {
-        return RedisCluster.builder().engine("redis");
+        return RedisCluster.builder().config("appendonly", "yes").engine("redis");
     }
 
     private static Jedis connect(ClusterNode node) {

@@ -17,7 +17,7 @@ import redis.clients.jedis.util.SafeEncoder;
 class RenamedCommandsTest {
 
     private static RedisCluster start() {
-        return RedisCluster.builder()
+        return RedisCluster.builder().config("appendonly", "yes")
                 .singleServer()
                 .config("rename-command", "KEYS \"\" config tune")
                 .config("rename-command", "INCR bump DEBUG ''")

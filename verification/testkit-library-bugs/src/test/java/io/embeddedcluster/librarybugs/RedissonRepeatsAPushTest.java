@@ -23,7 +23,7 @@ import org.redisson.config.Config;
  * @see <a href="https://github.com/redisson/redisson/issues/3850">redisson/redisson#3850</a>
  */
 @Tag("soak")
-@EmbeddedRedis(cluster = false)
+@EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class RedissonRepeatsAPushTest {
 
     @ExploreTest

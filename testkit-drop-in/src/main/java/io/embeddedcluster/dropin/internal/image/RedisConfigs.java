@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Reads the configs of a container of Redis or Valkey. */
 final class RedisConfigs {
-    /** If the user ignores this config, the server has the append-only file of the testkit's servers. */
+    /** If the user ignores this config, the server gets an append-only file. */
     static final String APPEND_ONLY = "appendonly";
 
     /** These configs place a server in its machine. */

@@ -32,7 +32,6 @@ import java.util.stream.IntStream;
  */
 record RedisServers(RedisCluster redis, int port, String release, boolean hasAllSlots) implements Servers {
 
-    private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
     private static final AddedDurability FILE = new AddedDurability(
             "The Redis of the container has no append-only file. The testkit has added one, so that a restart keeps the input of the test."
                     + " The fault lose-data restarts a single server without its data instead.",
@@ -69,9 +68,8 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
                 && !Settings.ignores(RedisConfigs.APPEND_ONLY);
         boolean isExplored = configs.getOrDefault("save", "").isEmpty()
                 && (Settings.isSwitchOn() || Bridge.undeclaredRun().isPresent());
-        if (lacksFile && !isExplored) {
-            builder.config(RedisConfigs.APPEND_ONLY, "no").config("save", SAVE_POINTS);
-        } else if ((isExplored || Settings.ignores(RedisConfigs.APPEND_ONLY))
+        builder.config(RedisConfigs.APPEND_ONLY, lacksFile && !isExplored ? "no" : "yes");
+        if ((isExplored || Settings.ignores(RedisConfigs.APPEND_ONLY))
                 && !configs.containsKey(RedisConfigs.APPEND_ONLY)) {
             // With a sync in each second, even a kill can lose a write that comes during the sync.
             builder.config("appendfsync", "always");

@@ -9,7 +9,7 @@ record TestkitRedis(RedisCluster redis) implements Servers {
     /** Starts three masters with a replica each, or a single server. */
     static Servers start(boolean isCluster) {
         RedisClusterBuilder builder =
-                RedisCluster.builder().config("cluster-node-timeout", RedisProcesses.NODE_TIMEOUT_MILLIS);
+                RedisCluster.builder().config("appendonly", "yes").config("cluster-node-timeout", RedisProcesses.NODE_TIMEOUT_MILLIS);
         return new TestkitRedis((isCluster ? builder : builder.singleServer()).start());
     }
 

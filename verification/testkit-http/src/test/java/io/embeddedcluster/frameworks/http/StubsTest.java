@@ -150,7 +150,7 @@ class StubsTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     abstract static class WithJdkStub {
 
         final AtomicInteger count = new AtomicInteger();
@@ -230,7 +230,7 @@ class StubsTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     abstract static class WithStaticWireMock {
 
         private static final WireMockServer STUB = new WireMockServer(options().dynamicPort());
@@ -254,7 +254,7 @@ class StubsTest {
 
     static class StaticStubTestCase extends WithStaticWireMock {}
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     static class MockWebServerTestCase {
 
         @ExploreTest
@@ -269,7 +269,7 @@ class StubsTest {
         }
     }
 
-    @EmbeddedRedis(cluster = false, replicasPerMaster = 0)
+    @EmbeddedRedis(cluster = false, replicasPerMaster = 0, config = "appendonly=yes")
     static class MockServerTestCase {
 
         private static final ClientAndServer STUB = ClientAndServer.startClientAndServer();

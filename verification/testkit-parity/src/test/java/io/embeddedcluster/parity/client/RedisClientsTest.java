@@ -72,7 +72,7 @@ class RedisClientsTest {
     void redisBenchmarkRunsAfterKillRestartAndSplit() throws Exception {
         assumeTrue(ForeignProgram.succeeds("redis-benchmark", "--version"), "needs the Debian package redis-tools");
         try (RedisCluster cluster =
-                RedisCluster.builder().masters(3).replicasPerMaster(1).start()) {
+                RedisCluster.builder().config("appendonly", "yes").masters(3).replicasPerMaster(1).start()) {
             ClusterNode master = cluster.masterOf("cart:1");
             benchmark(cluster.node(1));
             master.kill();
