@@ -104,6 +104,17 @@ class ModulePathTest {
 
     @Test
     void testInAModuleHasACluster() throws Exception {
+        assertThat(outputWith(Map.of())).contains("a cluster of module io.embeddedcluster");
+    }
+
+    @Test
+    void explorationWithALimitNeedsAnOpenEngine() throws Exception {
+        assertThat(outputWith(Map.of(
+                        "JDK_JAVA_OPTIONS", "-Dembeddedcluster.explore=true -Dembeddedcluster.explore.minutes=1")))
+                .contains("the build could lose a find", "--add-opens org.junit.jupiter.engine/");
+    }
+
+    private String outputWith(Map<String, String> variables) throws Exception {
         Path modules = Files.createDirectory(directory.resolve("modules"));
         for (Path entry : classPath()) {
             String name = entry.getFileName().toString();
@@ -119,7 +130,7 @@ class ModulePathTest {
         compileApplication(modules);
 
         Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(
+        ProcessBuilder java = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--module-path",
                         modules.toString(),
@@ -128,14 +139,16 @@ class ModulePathTest {
                         "--module",
                         "app/app.Main")
                 .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+                .redirectOutput(output.toFile());
+        java.environment().putAll(variables);
+        Process process = java.start();
         boolean hasEnded = process.waitFor(2, TimeUnit.MINUTES);
         process.destroyForcibly();
 
-        assertThat(output).content().contains("a cluster of module io.embeddedcluster");
-        assertThat(hasEnded).isTrue();
-        assertThat(process.exitValue()).isZero();
+        String text = Files.readString(output);
+        assertThat(hasEnded).as(text).isTrue();
+        assertThat(process.exitValue()).as(text).isZero();
+        return text;
     }
 
     /**

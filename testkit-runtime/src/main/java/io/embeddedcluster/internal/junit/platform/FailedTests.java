@@ -68,6 +68,11 @@ public final class FailedTests {
         return true;
     }
 
+    /** {@return whether Jupiter shows the fields that {@link #report} needs} */
+    public static boolean arePossible(ExtensionContext context) {
+        return field(context, EngineExecutionListener.class).isPresent();
+    }
+
     /** observed: Gradle 9.3 warns if a class has two display names. */
     private static String displayNameOfClass(ExtensionContext inside) {
         return inside.getParent()
