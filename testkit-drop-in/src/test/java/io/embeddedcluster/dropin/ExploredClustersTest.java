@@ -375,7 +375,10 @@ class ExploredClustersTest {
     static class BuilderTestCase {
         @Test
         void test() {
-            try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").singleServer().start()) {
+            try (RedisCluster redis = RedisCluster.builder()
+                    .config("appendonly", "yes")
+                    .singleServer()
+                    .start()) {
                 counts(redis.addresses());
             }
         }
@@ -385,7 +388,10 @@ class ExploredClustersTest {
     static class QuarkusTestCase extends BuilderTestCase {}
 
     static class StaticBuilderTestCase {
-        static final RedisCluster REDIS = RedisCluster.builder().config("appendonly", "yes").singleServer().start();
+        static final RedisCluster REDIS = RedisCluster.builder()
+                .config("appendonly", "yes")
+                .singleServer()
+                .start();
 
         @Test
         void test() {

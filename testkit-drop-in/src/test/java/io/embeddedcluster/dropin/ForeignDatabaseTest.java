@@ -131,7 +131,10 @@ class ForeignDatabaseTest {
     @Test
     @Tag("comparison")
     void eachStoreBesideAContainerIsNamed(@TempDir Path folder) {
-        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").singleServer().start()) {
+        try (RedisCluster redis = RedisCluster.builder()
+                .config("appendonly", "yes")
+                .singleServer()
+                .start()) {
             System.setProperty(REDIS, redis.addresses());
             System.setProperty(FILE, folder.resolve("notes").toString());
 

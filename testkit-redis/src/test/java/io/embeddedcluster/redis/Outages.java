@@ -17,7 +17,10 @@ public final class Outages {
     private Outages() {}
 
     public static RedisCluster cluster() {
-        return RedisCluster.builder().config("appendonly", "yes").config("cluster-node-timeout", "500").start();
+        return RedisCluster.builder()
+                .config("appendonly", "yes")
+                .config("cluster-node-timeout", "500")
+                .start();
     }
 
     /**

@@ -88,13 +88,16 @@ class PatientServerTest {
     /** The clocks stand still, so no regular sync comes. */
     @Test
     void aClientWaitsForTheRegularSyncUnlessTheTestAsksForASyncAtOnce() {
-        assertThat(syncedCopies(RedisCluster.builder().config("aof-sync-on-wait", "yes"), 0)).isEqualTo(2);
-        assertThat(syncedCopies(RedisCluster.builder(), 100))
-                .isZero();
+        assertThat(syncedCopies(RedisCluster.builder().config("aof-sync-on-wait", "yes"), 0))
+                .isEqualTo(2);
+        assertThat(syncedCopies(RedisCluster.builder(), 100)).isZero();
     }
 
     private static long syncedCopies(RedisClusterBuilder builder, long timeoutMillis) {
-        try (RedisCluster redis = builder.config("appendonly", "yes").singleServer().replicasPerMaster(1).start();
+        try (RedisCluster redis = builder.config("appendonly", "yes")
+                        .singleServer()
+                        .replicasPerMaster(1)
+                        .start();
                 Jedis client = RawConnections.jedis(redis.node(1))) {
             redis.nodes().forEach(node -> redis.faults().clock(node).drifts(0));
             client.set("lock", "takes the sync of this second");

@@ -100,7 +100,8 @@ class SnapshotsTest {
         try (RedisCluster redis = RedisCluster.builder()
                 .singleServer()
                 .replicasPerMaster(1)
-                .config("save", savePoints).config("appendonly", savePoints.isEmpty() ? "yes" : "no")
+                .config("save", savePoints)
+                .config("appendonly", savePoints.isEmpty() ? "yes" : "no")
                 .start()) {
             try (Jedis client = RawConnections.jedis(redis.node(1))) {
                 client.functionLoad(

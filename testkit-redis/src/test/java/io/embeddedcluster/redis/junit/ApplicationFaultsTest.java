@@ -148,7 +148,9 @@ class ApplicationFaultsTest {
         assertThat(failures(run(ClusterTestCase.class, "meetsBothFaultTypes"))).isEmpty();
     }
 
-    @EmbeddedRedis(lifetime = Lifetime.METHOD, config = {"appendonly=yes", "cluster-node-timeout=5000"})
+    @EmbeddedRedis(
+            lifetime = Lifetime.METHOD,
+            config = {"appendonly=yes", "cluster-node-timeout=5000"})
     static class ClusterTestCase {
 
         @ChaosTest(runs = 1, everyMillis = 20, faults = FaultKind.LAG, applicationFaults = ApplicationFault.MOVE_SLOT)

@@ -25,7 +25,10 @@ class LastingApplicationTest {
 
     @Test
     void closeThatHangsAfterTheExplorationFails() {
-        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").singleServer().start()) {
+        try (RedisCluster redis = RedisCluster.builder()
+                .config("appendonly", "yes")
+                .singleServer()
+                .start()) {
             World world = World.of(redis);
             world.application("mailer", 1, instance -> new CompletableFuture<>()::join);
             CartTestCase.redis = redis;

@@ -132,7 +132,10 @@ class RedisChaosTest {
     /** Users keep seeds in their tests, so a new kind of fault must not join the default schedule. */
     @Test
     void seedKeepsItsFaults() {
-        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").singleServer().start();
+        try (RedisCluster redis = RedisCluster.builder()
+                        .config("appendonly", "yes")
+                        .singleServer()
+                        .start();
                 Fault schedule = redis.faults()
                         .schedule(7)
                         .only(1, 2, 3, 4, 5, 6)
@@ -149,7 +152,8 @@ class RedisChaosTest {
 
     @Test
     void eventOfRedisEndsAFault() {
-        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes").start()) {
+        try (RedisCluster redis =
+                RedisCluster.builder().config("appendonly", "yes").start()) {
             ClusterNode master = redis.masterOf("cart");
             redis.await().isFullyReplicated();
 

@@ -17,7 +17,8 @@ import redis.clients.jedis.util.SafeEncoder;
 class RenamedCommandsTest {
 
     private static RedisCluster start() {
-        return RedisCluster.builder().config("appendonly", "yes")
+        return RedisCluster.builder()
+                .config("appendonly", "yes")
                 .singleServer()
                 .config("rename-command", "KEYS \"\" config tune")
                 .config("rename-command", "INCR bump DEBUG ''")

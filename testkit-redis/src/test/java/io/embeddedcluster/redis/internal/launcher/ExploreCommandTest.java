@@ -100,7 +100,8 @@ class ExploreCommandTest {
     }
 
     private Result explore(String request, String manner, String... options) throws URISyntaxException {
-        List<String> words = new ArrayList<>(List.of("explore", "--single", "--config", "appendonly=yes", "--results", folder.toString()));
+        List<String> words = new ArrayList<>(
+                List.of("explore", "--single", "--config", "appendonly=yes", "--results", folder.toString()));
         Stream.of("late", "outage", "restart", "loading", "then")
                 .forEach(name -> words.addAll(List.of("--except", name)));
         words.addAll(WHOLE_PLAN);
@@ -174,8 +175,15 @@ class ExploreCommandTest {
     @Tag("comparison")
     @DisabledOnOs(OS.WINDOWS)
     void applicationIsKilledAndItsCrashIsAFind() throws Exception {
-        List<String> options = new ArrayList<>(
-                List.of("explore", "--single", "--config", "appendonly=yes", "--results", folder.toString(), "--application", line(Fragile.class)));
+        List<String> options = new ArrayList<>(List.of(
+                "explore",
+                "--single",
+                "--config",
+                "appendonly=yes",
+                "--results",
+                folder.toString(),
+                "--application",
+                line(Fragile.class)));
         Stream.of("late", "outage", "restart", "loading", "then", "close", "request", "pause", "before", "unnoticed")
                 .forEach(name -> options.addAll(List.of("--except", name)));
 
@@ -322,8 +330,17 @@ class ExploreCommandTest {
             String port = output.readLine();
             Path file = folder.toRealPath().resolve("shop.db");
 
-            List<String> options =
-                    List.of("explore", "--single", "--config", "appendonly=yes", "--seconds", "1", "--fail", "none", "--results", folder.toString());
+            List<String> options = List.of(
+                    "explore",
+                    "--single",
+                    "--config",
+                    "appendonly=yes",
+                    "--seconds",
+                    "1",
+                    "--fail",
+                    "none",
+                    "--results",
+                    folder.toString());
             List<String> command = java(WithStores.class, port, file.toString());
 
             Result refused = program(options, command);

@@ -8,8 +8,9 @@ record TestkitRedis(RedisCluster redis) implements Servers {
 
     /** Starts three masters with a replica each, or a single server. */
     static Servers start(boolean isCluster) {
-        RedisClusterBuilder builder =
-                RedisCluster.builder().config("appendonly", "yes").config("cluster-node-timeout", RedisProcesses.NODE_TIMEOUT_MILLIS);
+        RedisClusterBuilder builder = RedisCluster.builder()
+                .config("appendonly", "yes")
+                .config("cluster-node-timeout", RedisProcesses.NODE_TIMEOUT_MILLIS);
         return new TestkitRedis((isCluster ? builder : builder.singleServer()).start());
     }
 

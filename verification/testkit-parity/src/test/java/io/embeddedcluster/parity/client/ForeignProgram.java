@@ -78,8 +78,11 @@ final class ForeignProgram {
 
     /** Runs the program with a Redis cluster. When the program asks for it, one master dies and starts again, and a split replaces its successor. */
     static void assertHoldsWhenTheMasterDies(List<String> command) throws Exception {
-        try (RedisCluster cluster =
-                RedisCluster.builder().config("appendonly", "yes").masters(3).replicasPerMaster(1).start()) {
+        try (RedisCluster cluster = RedisCluster.builder()
+                .config("appendonly", "yes")
+                .masters(3)
+                .replicasPerMaster(1)
+                .start()) {
             ClusterNode master = cluster.masterOf("cart:1");
             assertHolds(append(command, cluster.addresses()), (process, out) -> {
                 awaitLine(out, "kill the master of cart:1");
@@ -100,7 +103,8 @@ final class ForeignProgram {
 
     /** Runs the program with sentinels, TLS and a user. It must write before and after the death of the master, and after a split. */
     static void assertFollowsSentinels(String engine, List<String> command) throws Exception {
-        try (RedisCluster redis = RedisCluster.builder().config("appendonly", "yes")
+        try (RedisCluster redis = RedisCluster.builder()
+                .config("appendonly", "yes")
                 .engine(engine)
                 .singleServer()
                 .replicasPerMaster(2)

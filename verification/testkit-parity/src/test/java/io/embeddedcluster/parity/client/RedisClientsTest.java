@@ -71,8 +71,11 @@ class RedisClientsTest {
     @Test
     void redisBenchmarkRunsAfterKillRestartAndSplit() throws Exception {
         assumeTrue(ForeignProgram.succeeds("redis-benchmark", "--version"), "needs the Debian package redis-tools");
-        try (RedisCluster cluster =
-                RedisCluster.builder().config("appendonly", "yes").masters(3).replicasPerMaster(1).start()) {
+        try (RedisCluster cluster = RedisCluster.builder()
+                .config("appendonly", "yes")
+                .masters(3)
+                .replicasPerMaster(1)
+                .start()) {
             ClusterNode master = cluster.masterOf("cart:1");
             benchmark(cluster.node(1));
             master.kill();
