@@ -42,13 +42,17 @@ public final class TestAnnotations {
 
     /** {@return whether JUnit executes this test or class beside other tests} */
     static boolean isParallel(ExtensionContext context) {
-        return context.getExecutionMode() == ExecutionMode.CONCURRENT
-                && context.getConfigurationParameter(PARALLEL, Boolean::valueOf).orElse(false);
+        return context.getExecutionMode() == ExecutionMode.CONCURRENT && allowsParallelTests(context);
+    }
+
+    /** {@return whether the configuration of JUnit lets any tests run beside each other} */
+    public static boolean allowsParallelTests(ExtensionContext context) {
+        return context.getConfigurationParameter(PARALLEL, Boolean::valueOf).orElse(false);
     }
 
     /** {@return whether no other test runs beside this test} */
     public static boolean isAlone(ExtensionContext test) {
-        return !test.getConfigurationParameter(PARALLEL, Boolean::valueOf).orElse(false)
+        return !allowsParallelTests(test)
                 || placesAround(test).anyMatch(place -> AnnotationSupport.isAnnotated(place, Isolated.class));
     }
 

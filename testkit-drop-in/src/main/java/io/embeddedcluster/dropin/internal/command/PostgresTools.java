@@ -3,7 +3,6 @@ package io.embeddedcluster.dropin.internal.command;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.text.FileGuard;
 import io.embeddedcluster.sql.internal.text.PsqlScript;
-import io.embeddedcluster.sql.internal.text.SqlScanner;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -20,7 +19,7 @@ public record PostgresTools(Login admin, String versionHint) {
     private static final String OF_SERVER = "-h|--host|-p|--port|-U|--username|-d|--dbname";
     private static final String OF_SQL = "-c|--command|-f|--file";
     private static final String OF_VARIABLES = "-v|--set|--variable";
-    private static final FileGuard GUARD = new FileGuard(new SqlScanner(false, false));
+
     private static final int NO_CONNECTION = 2;
     private static final int FAILED_SCRIPT = 3;
 
@@ -98,7 +97,7 @@ public record PostgresTools(Login admin, String versionHint) {
                         ? "psql:" + name + ":"
                                 + statement.lineAt(statement.sql().length()) + ": "
                         : "";
-                all = all.then(explained(session.query(GUARD.checked(statement.sql())), place));
+                all = all.then(explained(session.query(FileGuard.OF_SCRIPTS.checked(statement.sql())), place));
                 if (!all.isSuccess() && options.has(OF_VARIABLES)) {
                     return all.then(new Output(isScript ? FAILED_SCRIPT : 1, "", ""));
                 }

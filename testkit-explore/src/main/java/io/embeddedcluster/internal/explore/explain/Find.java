@@ -42,8 +42,9 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     public AssertionError report(Result result, String when) {
         FailedTest failed = run.conclusions();
 
-        Headline harm = headline();
-        Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm));
+        List<Difference> differences = failed.withoutUnaskedWork().differences();
+        Headline harm = headline(differences);
+        Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm, differences));
 
         List<String> facts = new ArrayList<>();
         facts.add(FindText.head(run.report().kind(), FindText.withoutFullStop(harm.words())));
@@ -131,10 +132,9 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     }
 
     /** A check that knows a reason, or a crash, says more than a difference of the data. */
-    private Headline headline() {
+    private Headline headline(List<Difference> differences) {
         FailedTest failed = run.conclusions();
         FindKind kind = run.report().kind();
-        List<Difference> differences = failed.withoutUnaskedWork().differences();
         Headline ofData = Headline.of(kind, differences, FailureText.words(run.exception()), failed.askedWorkLeft());
         if (run.exception() instanceof InstanceFailure crash && kind == FindKind.CRASHED) {
             return ofData.toldAs(crash.consequence(), crash.reason());

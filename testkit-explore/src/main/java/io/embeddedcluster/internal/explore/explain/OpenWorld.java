@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.record.Step;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /** Reads the {@link Course} of a failed run. The world of the run must still be open. */
 record OpenWorld(LiveFailure run) {
 
-    Course course(Headline harm) {
+    Course course(Headline harm, List<Difference> differences) {
         FailedTest failed = run.conclusions();
         FindKind kind = run.report().kind();
         List<Step> steps = Step.inOrder(
@@ -29,7 +30,7 @@ record OpenWorld(LiveFailure run) {
                 failed,
                 kind,
                 harm,
-                failed.withoutUnaskedWork().differences(),
+                differences,
                 steps,
                 FollowedMessage.of(
                         failed, run.baselines().second().traces().trails(), harm.shownValues(), kind.lacksWork()),

@@ -37,6 +37,7 @@ public final class FailedTest {
 
     private final Optional<Difference.Decisive> decisive;
 
+    private final Optional<Reordering> reordering;
     private final Optional<Place> detour;
 
     private FailedTest(RunRecord run, FailureRecord record) {
@@ -49,6 +50,10 @@ public final class FailedTest {
         missingWork = MissingWork.of(run);
         UsualState usual = new UsualState(run.usual().states());
         differences = usual.differences(run.state());
+        // If work is missing, a row with the earlier message shows only that the later message is lost.
+        reordering = Reordering.of(usual.samples(), run.state(), traces().trails())
+                .filter(pair ->
+                        pair.cause() != Reordering.Cause.WORK || askedWorkLeft().isEmpty());
         detour = detourBeside(usual);
         decisive = lossOfData()
                 .map(fault -> new EmptyServer(
@@ -126,7 +131,7 @@ public final class FailedTest {
         if (!missingWork.isEmpty() || differences.stream().noneMatch(each -> each.harm() == Difference.Harm.MOVED)) {
             return Optional.empty();
         }
-        return reordering()
+        return reordering
                 .filter(pair -> pair.hasLeftOlderValue()
                         && usual.placeAside(run.state(), pair.later()).isEmpty())
                 .flatMap(pair -> usual.placeAside(run.state(), pair.earlier()));
@@ -143,7 +148,7 @@ public final class FailedTest {
         return FindKind.of(asked) == FindKind.WRONG
                 ? asked.with(
                         false,
-                        Stream.concat(reordering().stream(), ofData.stream()).toList())
+                        Stream.concat(reordering.stream(), ofData.stream()).toList())
                 : asked;
     }
 
@@ -156,11 +161,9 @@ public final class FailedTest {
         return MissingWork.of(run.usual(), run.counts(), askedShare());
     }
 
-    /** {@return two messages that have changed places} If work is missing, a row with the earlier message shows only that the later message is lost. */
+    /** {@return two messages that have changed places} */
     public Optional<Reordering> reordering() {
-        return Reordering.of(run.usual().states(), run.state(), traces().trails())
-                .filter(pair ->
-                        pair.cause() != Reordering.Cause.WORK || askedWorkLeft().isEmpty());
+        return reordering;
     }
 
     /** {@return a request that a server has refused since the first fault, because it lacks a group, a script or an offset} */

@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.FreshState;
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.FailedTests;
 import io.embeddedcluster.internal.junit.retry.Retries;
@@ -61,12 +62,14 @@ final class EndedTest {
         this.fresh = new FreshState(declarations, ended);
         this.hasPassed = ended.getExecutionException().isEmpty();
         this.isDemanded = isDemanded && hasPassed;
-        this.hasRunBesideOthers = ExploreSwitch.isParallel(ended) && declarations.isEmpty();
+        this.hasRunBesideOthers = TestAnnotations.allowsParallelTests(ended) && declarations.isEmpty();
         this.hasFailed = ended.getExecutionException()
                 .filter(thrown -> !(thrown instanceof TestAbortedException))
                 .isPresent();
         this.obstacle = obstacle(ended, declarations);
-        this.used = ExploreSwitch.isParallel(ended) && !hasRunBesideOthers ? UsedClusters.NONE : UsedClusters.of(ended);
+        this.used = TestAnnotations.allowsParallelTests(ended) && !hasRunBesideOthers
+                ? UsedClusters.NONE
+                : UsedClusters.of(ended);
     }
 
     private static Optional<String> obstacle(ExtensionContext test, List<ClusterDeclaration<?>> declarations) {
@@ -277,7 +280,7 @@ final class EndedTest {
     }
 
     private boolean isAlone() {
-        return waitsForLastTest() || !ExploreSwitch.isParallel(exploration.test());
+        return waitsForLastTest() || !TestAnnotations.allowsParallelTests(exploration.test());
     }
 
     private CompletableFuture<Outcome> execute(Execute order, Optional<LoadedAgent> agent, List<NestedJunit> runs) {

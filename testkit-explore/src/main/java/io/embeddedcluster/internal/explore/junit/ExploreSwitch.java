@@ -8,7 +8,6 @@ import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
 import io.embeddedcluster.internal.junit.FaultTemplate;
 import io.embeddedcluster.internal.junit.StoredResource;
-import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.TestWorlds;
 import io.embeddedcluster.internal.junit.platform.FailedTests;
 import java.util.LinkedHashMap;
@@ -168,12 +167,6 @@ final class ExploreSwitch {
     /** @param ended the ordinary run of the test */
     synchronized void add(JunitExploration exploration, ExtensionContext ended, boolean isDemanded) {
         candidates.put(exploration.test().getUniqueId(), new EndedTest(exploration, ended, isDemanded));
-    }
-
-    static boolean isParallel(ExtensionContext test) {
-        return test.getConfigurationParameter(TestAnnotations.PARALLEL)
-                .filter(Boolean::parseBoolean)
-                .isPresent();
     }
 
     /** Closes the applications of the tests with undeclared clusters, if this class is the outermost class. */

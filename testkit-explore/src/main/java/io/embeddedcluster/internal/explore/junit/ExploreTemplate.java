@@ -141,7 +141,7 @@ final class ExploreTemplate {
         }
 
         private boolean isAlone() {
-            return !ExploreSwitch.isParallel(runs.template());
+            return !TestAnnotations.allowsParallelTests(runs.template());
         }
 
         private CompletableFuture<Outcome> begin(Run run, long seed, Optional<LoadedAgent> agent, OwnJvmGuard guard) {

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
 import io.embeddedcluster.internal.explore.run.stub.UnlinkedCalls;
 import io.embeddedcluster.internal.explore.run.worker.StreamsDefault;
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.io.IOException;
 import java.util.List;
@@ -43,7 +44,7 @@ final class OwnJvmRunner implements Runner {
 
     /** Executes a run without the old stores of Kafka Streams, unless other tests can start Streams meanwhile. */
     static <T> T withoutOldStores(ExtensionContext test, Supplier<T> run) {
-        return ExploreSwitch.isParallel(test) ? run.get() : StreamsDefault.inNewFolder(run);
+        return TestAnnotations.allowsParallelTests(test) ? run.get() : StreamsDefault.inNewFolder(run);
     }
 
     /** Executes a run, and undoes it in the databases of containers, unless other tests can use them meanwhile. */

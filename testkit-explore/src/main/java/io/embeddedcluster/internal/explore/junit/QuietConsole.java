@@ -47,8 +47,7 @@ final class QuietConsole extends OutputStream {
     }
 
     private static void hold(ExtensionContext test, BooleanSupplier run, UnaryOperator<String> forConsole) {
-        if (test.getConfigurationParameter(TestAnnotations.PARALLEL, Boolean::valueOf)
-                .orElse(false)) {
+        if (TestAnnotations.allowsParallelTests(test)) {
             boolean unusedHasFailed = run.getAsBoolean();
             return;
         }

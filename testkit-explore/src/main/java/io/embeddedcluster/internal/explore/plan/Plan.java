@@ -3,9 +3,9 @@ package io.embeddedcluster.internal.explore.plan;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.plan.Case.Position;
-import io.embeddedcluster.internal.explore.plan.count.MomentCounter;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Moment;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Option;
+import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.ClientState;
 import io.embeddedcluster.internal.moment.LateRequest;
@@ -43,9 +43,9 @@ public record Plan(List<Case> cases, List<Case> further) {
     private record Ranked(int rank, Case planned, boolean isFurther) {}
 
     private static void requireFewSteps(long stepCount) {
-        if (stepCount > MomentCounter.MOST_STEPS) {
+        if (stepCount > Usual.MOST_STEPS) {
             throw PlanException.toMend("the test has " + stepCount + " requests and effects (expected: at most "
-                    + MomentCounter.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
+                    + Usual.MOST_STEPS + "; a test with some dozen messages meets the same faults)");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore.plan;
 
-import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Moment;
@@ -64,9 +63,7 @@ public enum Timing {
     List<Moment> planned(List<Moment> moments) {
         return moments.stream()
                 .filter(moment -> this == SKIPPED || moment.role() != RequestRole.STARTS)
-                .map(moment -> moment.only(fault -> this == SKIPPED
-                        ? !fault.traits().contains(FaultType.Trait.ONLY_IN_REAL_TIME)
-                        : !fault.lastsLong()))
+                .map(moment -> moment.only(fault -> this == SKIPPED ? !fault.needsRealTime() : !fault.lastsLong()))
                 .toList();
     }
 

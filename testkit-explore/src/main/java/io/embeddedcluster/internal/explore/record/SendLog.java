@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /** Notes the {@link Sends} of one run. Threading: any thread. */
 public final class SendLog implements Moments.Listener, AutoCloseable {
-    /** Each send comes twice, and an exploration refuses a test with half as many steps. */
-    private static final int MOST_SENDS = 200_000;
+    /** Each send comes twice. */
+    private static final int MOST_SENDS = 2 * Usual.MOST_STEPS;
 
     private final Moments moments;
     private final List<Occurrence> sends = new ArrayList<>();

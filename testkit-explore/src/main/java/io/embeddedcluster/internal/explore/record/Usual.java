@@ -34,6 +34,9 @@ public record Usual(
         @Nullable List<TestCalls> calls)
         implements Serializable {
 
+    /** With more answers and effects, a run is so slow that an exploration could try only a few cases. */
+    public static final int MOST_STEPS = 100_000;
+
     /** {@return the kinds of work that a complete run has, in the order of their first steps} */
     public Set<WorkKind> dueKinds() {
         return works.get(works.size() - 1).due().keySet();

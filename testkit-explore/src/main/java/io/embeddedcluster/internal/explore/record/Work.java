@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.MessageCounts;
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -7,7 +9,6 @@ import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -24,21 +25,23 @@ public record Work(Map<WorkKind, Integer> counts, Map<WorkKind, Integer> due) im
      * outage, also puts the same writes into fewer transactions.
      */
     public static Work of(JoinedWorld world, StepLog log) {
-        List<ClusterParts> counting = world.members().stream()
-                .filter(member -> !world.messageCounts(member).isEmpty())
-                .toList();
+        Map<ClusterParts, Map<Place, MessageCounts>> counting = new LinkedHashMap<>();
+        world.members().forEach(member -> counting.put(member, world.messageCounts(member)));
+        counting.values().removeIf(Map::isEmpty);
         Work work = new Work(new LinkedHashMap<>(), new LinkedHashMap<>());
         for (StepLog.Kind kind : log.kinds()) {
             work.counts.put(kind.name(), kind.count());
             boolean isBatched = kind.role() == RequestRole.RECEIVES
                     || (kind.role() == RequestRole.SENDS
-                            && counting.stream().map(ClusterParts::name).anyMatch(kind.system()::equals));
+                            && counting.keySet().stream()
+                                    .map(ClusterParts::name)
+                                    .anyMatch(kind.system()::equals));
             if (kind.isWork()) {
                 work.due.put(kind.name(), isBatched || kind.awaitsCommit() ? 1 : kind.count());
             }
         }
-        counting.forEach(member -> world.messageCounts(member)
-                .forEach((place, messages) -> Stream.of(work.counts, work.due)
+        counting.values()
+                .forEach(places -> places.forEach((place, messages) -> Stream.of(work.counts, work.due)
                         .forEach(all -> all.merge(
                                 place.renamed(Occurrence::general), (int) messages.storedCount(), Integer::sum))));
         return work;

@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.text.Shown;
 import io.embeddedcluster.sql.internal.engine.Login;
 import io.embeddedcluster.sql.internal.text.FileGuard;
 import io.embeddedcluster.sql.internal.text.PsqlScript;
-import io.embeddedcluster.sql.internal.text.SqlScanner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -24,7 +23,6 @@ public final class Scripts {
     /** With this line, the driver counts the characters of the statement from 1 to the error. */
     private static final Pattern POSITION = Pattern.compile("\\n +Position: (\\d{1,9})\\b");
 
-    private static final FileGuard GUARD = new FileGuard(new SqlScanner(false, false));
     private static final String OF_CONNECTION = "08";
     private static final int LIMIT_MILLIS = 300_000;
 
@@ -66,7 +64,7 @@ public final class Scripts {
             statement.setEscapeProcessing(false);
             for (PsqlScript.Statement each : statements) {
                 present = each;
-                statement.execute(GUARD.checked(each.sql()));
+                statement.execute(FileGuard.OF_SCRIPTS.checked(each.sql()));
             }
         } catch (SQLException e) {
             throw failure(name, present, e);

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 public final class FileGuard {
 
+    /** The guard of scripts, which have PostgreSQL's default syntax. */
+    public static final FileGuard OF_SCRIPTS = new FileGuard(new SqlScanner(false, false));
+
     private static final String REASON =
             ", because this PostgreSQL runs on your machine, and not in a container (expected: a relative path, or the data through the driver, as in COPY with STDIN or STDOUT)";
 

@@ -155,7 +155,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             places.forEach((place, call) -> options.apply(call.occurrence()).stream()
                     .filter(option -> option.side() == place.side()
                             && (!usual.contains(place) || option.traits().contains(FaultType.Trait.SUITS_COLD_CACHE))
-                            && !option.traits().contains(FaultType.Trait.ONLY_IN_REAL_TIME)
+                            && !option.needsRealTime()
                             // Only the runs without faults show which threads can stand still.
                             && !option.traits().contains(FaultType.Trait.STALLS_THREAD)
                             && (call.occurrence().isWork() || !option.lastsLong()))

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.explore.record.OwnCalls;
+import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.SeenCall;
@@ -31,9 +32,6 @@ import java.util.stream.Stream;
 
 /** Counts the moments of one run without faults. Threading: any thread. */
 public final class MomentCounter implements Moments.Listener, AutoCloseable {
-
-    /** With more answers and effects, a run is so slow that an exploration could try only a few cases. */
-    public static final int MOST_STEPS = 100_000;
 
     /** Further names are left out. Their occurrences still count for the names without a subject. */
     private static final int MOST_NAMES = 2_000;
@@ -114,7 +112,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
         stepCount += occurrence.side() == FaultType.Side.AFTER && !hasTestEnded ? 1 : 0;
-        if (stepCount > MOST_STEPS || late.size() == MOST_STEPS) {
+        if (stepCount > Usual.MOST_STEPS || late.size() == Usual.MOST_STEPS) {
             return Optional.empty();
         }
         wrongAddresses.add(occurrence);

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.record.OwnCalls;
+import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.moment.FaultCatalog;
 import io.embeddedcluster.internal.moment.MomentNames;
 import io.embeddedcluster.internal.moment.Moments;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * The moments of one run without faults, under four kinds of names, from the most exact to the widest. A worker sends this record to the test's JVM.
  *
  * @param withNumbers for a name with a subject, the few moments that differ only in the numbers of this subject
- * @param stepCount the number of answers and effects; the counts are complete only up to {@link MomentCounter#MOST_STEPS}
+ * @param stepCount the number of answers and effects; the counts are complete only up to {@link Usual#MOST_STEPS}
  * @param sources the topics and queues from which a client has received messages
  * @param lists the lists that have got an effect
  * @param wrongAddresses one sentence for each instance that reaches a cluster without its own ports
@@ -60,6 +61,11 @@ public record MomentCounts(
         /** {@return whether the fault outlasts the waits of a test} */
         public boolean lastsLong() {
             return traits.contains(FaultType.Trait.LASTS_LONG);
+        }
+
+        /** {@return whether only a plan in real time has the fault} */
+        public boolean needsRealTime() {
+            return traits.contains(FaultType.Trait.ONLY_IN_REAL_TIME);
         }
 
         /** {@return a function that lists the faults at an occurrence} The clusters must run. */
