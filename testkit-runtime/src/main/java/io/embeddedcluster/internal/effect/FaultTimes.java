@@ -46,8 +46,7 @@ public final class FaultTimes {
     private static List<Span> spans(List<JournalEntry> entries) {
         Map<Long, JournalEntry> heals = FaultEntries.heals(entries);
         return entries.stream()
-                .filter(entry -> KINDS.contains(entry.kind())
-                        && !FaultEntries.PLAN.matcher(entry.detail()).lookingAt())
+                .filter(entry -> KINDS.contains(entry.kind()) && !FaultEntries.isPlan(entry))
                 .map(entry -> {
                     JournalEntry end = entry.kind().equals("fault") ? heals.get(entry.sequence()) : entry;
                     return new Span(entry.clusterMillis(), end == null ? Long.MAX_VALUE : end.clusterMillis());

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
+import io.embeddedcluster.internal.journal.FaultEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -292,7 +293,7 @@ public final class ActiveFaults {
                 whenClosed.run();
             }
             long count = injected.timesFired();
-            engine.record("heal", description + " fired=" + count);
+            engine.record("heal", description + FaultEntries.FIRED + count);
             if (count > 0) {
                 unfired.remove(this);
             }

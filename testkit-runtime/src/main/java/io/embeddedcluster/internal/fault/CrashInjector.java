@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.engine.CrashFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.journal.FaultEntries;
 import java.util.Set;
 
 /**
@@ -50,7 +51,7 @@ public record CrashInjector(Engine engine, ActiveFaults active, Set<String> node
     }
 
     private Fault end(String what, Capability capability, boolean losesPower) {
-        String description = what + " of " + nodes + " at " + event + firing;
+        String description = FaultEntries.withFirings(what, nodes, event) + firing;
         active.require(NodeCapability.EVENTS, description);
         active.require(capability, description);
         CrashFault fault = new CrashFault(event.matches(), firing, losesPower);

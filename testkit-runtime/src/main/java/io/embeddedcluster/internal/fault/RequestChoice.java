@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.RequestFault;
+import io.embeddedcluster.internal.journal.FaultEntries;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -121,14 +122,14 @@ public final class RequestChoice {
     }
 
     RequestLog record() {
-        String description = describe("record");
+        String description = describe(FaultEntries.LOG);
         RecordedRequests recorded = new RecordedRequests();
         InjectedFault watch = engine.edges().watch(nodes, description, this::contains, firing, recorded::add);
         return recorded.during(UnfiredFaults.ignoring(() -> active.add(description, watch)));
     }
 
     private String describe(String what) {
-        StringBuilder description = new StringBuilder(what + " of " + request + " at " + nodes);
+        StringBuilder description = new StringBuilder(FaultEntries.withFirings(what, request, nodes));
         about.forEach((kind, subject) ->
                 description.append(' ').append(kind).append('=').append(subject.name()));
         String text = description.append(firing).toString();

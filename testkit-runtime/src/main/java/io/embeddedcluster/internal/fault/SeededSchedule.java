@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.journal.FaultEntries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,7 +193,7 @@ public record SeededSchedule(
 
     @Override
     public String toString() {
-        StringBuilder code = new StringBuilder("faults.schedule(" + seed + "L)");
+        StringBuilder code = new StringBuilder(FaultEntries.SCHEDULE + seed + "L)");
         if (isInOrder || !kinds.isEmpty()) {
             code.append(isInOrder ? ".inOrder(" : ".with(")
                     .append(String.join(", ", kinds.stream().map(Enum::name).toList()))

@@ -32,12 +32,6 @@ public final class CauseSearch {
     private static final Set<String> OUTAGES = Set.of("kill", "shutdown", "pause", "power-loss", "vanish", "wipe");
     private static final Set<String> RETURNS = Set.of("start", "resume");
 
-    /** Faults whose effect no history shows, and plans that are no faults themselves. */
-    private static final Pattern WITHOUT_TRACE = Pattern.compile("clock of |certificate of |" + FaultEntries.PLAN);
-
-    /** Faults of requests and crashes. The journal has an entry each time that such a fault fires. */
-    private static final Pattern WITH_FIRINGS = Pattern.compile(" at \\[| of \\[.*] at ");
-
     private final List<JournalEntry> entries;
     private final Set<String> lastingKinds;
     private final Set<String> allNodes;
@@ -160,10 +154,10 @@ public final class CauseSearch {
         }
 
         private boolean acceptsFault(JournalEntry fault) {
-            if (WITHOUT_TRACE.matcher(fault.detail()).lookingAt()) {
+            if (!FaultEntries.leavesTrace(fault)) {
                 return false;
             }
-            if (WITH_FIRINGS.matcher(fault.detail()).find()) {
+            if (FaultEntries.hasFirings(fault)) {
                 return firings.stream().anyMatch(firing -> firing.startsWith(fault.detail()));
             }
             JournalEntry heal = heals.get(fault.sequence());

@@ -56,7 +56,7 @@ final class FaultSpans {
     private void read(JournalEntry entry, Optional<JournalEntry> heal, long endMicros) {
         long micros = Details.micros(entry);
         if (entry.kind().equals("fault")) {
-            Kind kind = FaultEntries.PLAN.matcher(entry.detail()).lookingAt() ? Kind.PLAN : Kind.FAULT;
+            Kind kind = FaultEntries.isPlan(entry) ? Kind.PLAN : Kind.FAULT;
             String count = heal.map(end -> end.detail().substring(entry.detail().length() + 1))
                     .orElse("");
             spans.add(new Span(

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.redis.internal.check.DataDigest;
 import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.ServerView;
@@ -100,8 +101,7 @@ final class LiveServers implements Servers {
     @Override
     public Set<NodeName> lyingDisks() {
         Set<String> lying = live.journal().entries().stream()
-                .filter(entry -> entry.kind().equals("fault-fired")
-                        && entry.detail().startsWith("syncs of " + entry.node() + " lie"))
+                .filter(entry -> entry.kind().equals(FaultEntries.LYING_DISK))
                 .map(entry -> entry.node())
                 .collect(Collectors.toSet());
         return slots.stream()

@@ -2,13 +2,13 @@ package io.embeddedcluster.rocketmq.internal.check;
 
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.journal.FaultEntries;
 import io.embeddedcluster.rocketmq.internal.config.Layout;
 import io.embeddedcluster.rocketmq.internal.config.RocketMqConfig;
 import io.embeddedcluster.rocketmq.internal.event.FailoverEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Says why a message is lost, and whether RocketMQ had promised to keep it.
@@ -20,16 +20,12 @@ import java.util.regex.Pattern;
  */
 record Losses(Layout layout, RocketMqConfig config, List<Election> elections, List<JournalEntry> diskEvents) {
 
-    private static final Pattern LYING_DISK = Pattern.compile("syncs of (\\S+) lie.*");
-
     record Election(NodeName master, FailoverEvent.BecameMaster event) {}
 
     record Loss(String reason, boolean breaksPromise) {}
 
     static boolean canLoseData(JournalEntry entry) {
-        return Set.of("power-loss", "vanish", "wipe").contains(entry.kind())
-                || (entry.kind().equals("fault")
-                        && LYING_DISK.matcher(entry.detail()).matches());
+        return Set.of("power-loss", "vanish", "wipe", FaultEntries.LYING_DISK).contains(entry.kind());
     }
 
     Loss explain(Copy copy) {
@@ -86,9 +82,10 @@ record Losses(Layout layout, RocketMqConfig config, List<Election> elections, Li
                 && !layout.hasController()
                 && config.stringValue("flushDiskType").equals("SYNC_FLUSH")
                 && diskEvents.stream()
-                        .noneMatch(entry -> entry.detail().startsWith("syncs of " + copy.master + " lie"));
+                        .noneMatch(entry -> isLie(entry) && entry.node().equals(copy.master.value()));
         return diskEvents.stream()
-                .filter(entry -> entry.clusterMillis() >= copy.micros / 1_000
+                .filter(entry -> !isLie(entry)
+                        && entry.clusterMillis() >= copy.micros / 1_000
                         && entry.node().startsWith(layout.groupOf(copy.master)))
                 .filter(entry -> entry.kind().equals("wipe") || !isFlushed)
                 .findFirst()
@@ -96,5 +93,9 @@ record Losses(Layout layout, RocketMqConfig config, List<Election> elections, Li
                         ? "the disk of " + entry.node() + " was wiped"
                         : entry.node()
                                 + " lost its power, and the answer had not waited until the message was on this disk");
+    }
+
+    private static boolean isLie(JournalEntry entry) {
+        return entry.kind().equals(FaultEntries.LYING_DISK);
     }
 }

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.engine.Disks;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.host.DiskRule;
 import io.embeddedcluster.internal.host.DiskRule.Effect;
+import io.embeddedcluster.internal.journal.FaultEntries;
 
 /** The disks of the machines that the nodes of a cluster run on. Threading: any thread but an event loop. */
 final class MachineDisks implements Disks {
@@ -26,6 +27,9 @@ final class MachineDisks implements Disks {
                 fault.time(),
                 effect.endsRun() ? () -> trigger.fires() && end(slot, description) : trigger::fires,
                 live.faultRandom("parts: " + description + fault.firing().stream()));
+        if (effect == Effect.SKIP_SYNC) {
+            live.journal().recordByTest(node, FaultEntries.LYING_DISK, "");
+        }
         Runnable removal = slot.disk().install(rule);
         return trigger.fault(() -> {
             removal.run();
