@@ -80,7 +80,7 @@ public final class RabbitAdmin {
             String answer = "the answer " + e.getMessage();
             // Some releases of the program have a default for a field that the import needs.
             throw answer.matches("(?s).*(missing|not_present).*")
-                            || UnsupportedParts.canExplain(definitions.toString(), new RabbitConfig(Map.of()), answer)
+                            || UnsupportedParts.canExplain(definitions.toString(), new RabbitConfig(Map.of()))
                     ? new IllegalArgumentException(answer, e)
                     : new WrongInputException(answer, e);
         }

@@ -43,14 +43,18 @@ public final class UnsupportedParts {
     }
 
     /** {@return whether the refusal of a file can come from a part that the nodes lack, and not from a mistake} */
-    public static boolean canExplain(String json, RabbitConfig config, String refusal) {
+    public static boolean canExplain(String json, RabbitConfig config) {
         List<String> parts = new ArrayList<>();
         try {
-            new UnsupportedParts(Fields.parse(json), config, parts::add).removeAll();
+            Fields file = Fields.parse(json);
+            new UnsupportedParts(file, config, parts::add).removeAll();
+            return !parts.isEmpty()
+                    || file.objects("queues").stream()
+                            .flatMap(queue -> queue.object("arguments").json().keySet().stream())
+                            .anyMatch(QueueArguments.LACKING::contains);
         } catch (InvalidInputException broken) {
             return false;
         }
-        return !parts.isEmpty() || refusal.contains("the testkit");
     }
 
     private void removeAll() {

@@ -137,7 +137,7 @@ public final class NodesEngine extends RabbitEngine {
         live.await("all nodes have the definitions", () -> refusal.isDone() && haveOneTopology());
         refusal.join().ifPresent(error -> {
             String message = "definitions: " + error.sentence();
-            throw UnsupportedParts.canExplain(json, config(), message)
+            throw UnsupportedParts.canExplain(json, config())
                     ? new IllegalArgumentException(message)
                     : new WrongInputException(message);
         });

@@ -52,8 +52,8 @@ public final class QueueArguments {
     private static final List<String> CHECKED = names(
             "expires message-ttl dead-letter-exchange dead-letter-routing-key dead-letter-strategy max-length max-length-bytes max-in-memory-length max-in-memory-bytes max-priority overflow queue-mode queue-version single-active-consumer quorum-initial-group-size queue-leader-locator");
 
-    /** Of quorum queues in RabbitMQ 4.3. */
-    private static final List<String> LACKING =
+    /** The arguments of quorum queues in RabbitMQ 4.3 that the nodes lack. */
+    public static final List<String> LACKING =
             names("consumer-disconnected-timeout delayed-retry-type delayed-retry-min delayed-retry-max");
 
     private QueueArguments() {}
