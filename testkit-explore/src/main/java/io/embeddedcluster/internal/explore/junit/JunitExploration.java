@@ -116,11 +116,10 @@ record JunitExploration(ExtensionContext test, ExplorationSpec spec, WorkerSetti
      * @param reporter gets the summary as the report entry {@code exploration}
      */
     void publish(Explored explored, ExtensionContext reporter) {
-        String text = explored.write(files(), ExploringJvm.get().newExplorations::add);
+        String paths = explored.write(files(), ExploringJvm.get().newExplorations::add);
         Summary summary = explored.summary();
-        // Many tests have no logger. The long table would hide a find, and the page has it too.
-        System.out.println(
-                summary.withoutFinds(summary.hasFinds(spec.failures()) ? text.replace(summary.table(), "") : text));
-        reporter.publishReportEntry("exploration", text);
+        // Many tests have no logger.
+        System.out.println(summary.textAfterFinds(spec.failures()) + paths);
+        reporter.publishReportEntry("exploration", summary.text() + paths);
     }
 }

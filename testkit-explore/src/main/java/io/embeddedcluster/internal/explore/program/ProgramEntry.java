@@ -76,7 +76,9 @@ public final class ProgramEntry implements ProgramExplorer {
             Explored explored = explore(spec, runs, files, out);
             Summary summary = explored.summary();
             new Overview(List.of(summary), Map.of(), List.of()).showInJob().ifPresent(out::println);
-            explored.write(files, file -> {}).lines().forEach(out::println);
+            (explored.summary().text() + explored.write(files, file -> {}))
+                    .lines()
+                    .forEach(out::println);
             out.flush();
             Optional<String> complaint = explored.complaint(spec.failures());
             complaint.ifPresent(text -> text.lines().forEach(err::println));

@@ -133,17 +133,16 @@ public final class Explored {
      * Writes the page and the file for tools.
      *
      * @param whenWritten gets the file for tools
-     * @return the summary with the paths of the files, or with the reason why they could not be written
+     * @return the lines that follow the summary: the paths of the files, or the reason why they could not be written
      */
     public String write(ResultFiles files, Consumer<Path> whenWritten) {
         try {
             Path json = Files.writeString(files.summary(summary.shard()), SummaryFile.json(summary));
             whenWritten.accept(json);
-            return summary.text()
-                    + (!summary.obstacle().isEmpty() ? "" : "Page: " + writePage(files.page(summary.shard())) + "\n")
+            return (!summary.obstacle().isEmpty() ? "" : "Page: " + writePage(files.page(summary.shard())) + "\n")
                     + "File for tools: " + json;
         } catch (IOException e) {
-            return summary.text() + "The files could not be written: " + e;
+            return "The files could not be written: " + e;
         }
     }
 

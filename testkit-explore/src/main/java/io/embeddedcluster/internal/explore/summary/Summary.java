@@ -313,6 +313,15 @@ public record Summary(
 
     /** {@return the numbers of the results, the finds, the notes, and a table of all moments and faults} */
     public String text() {
+        return text(true) + table();
+    }
+
+    /** {@return the {@link #text} for a console that has shown each find already} The long table would hide a find that fails the build. */
+    public String textAfterFinds(Failures failures) {
+        return text(false) + (hasFinds(failures) ? "" : table());
+    }
+
+    private String text(boolean withFinds) {
         if (!obstacle.isEmpty()) {
             return title() + "not explored, because " + obstacle + "\n";
         }
@@ -333,10 +342,12 @@ public record Summary(
             lines.add("Earlier builds have tried " + earlierCount + " of the cases that this build has not tried.");
         }
         lines.addAll(gaps());
-        finds().forEach(row -> lines.add(entry(row)));
+        if (withFinds) {
+            finds().forEach(row -> lines.add(entry(row)));
+        }
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
-        return String.join("\n", lines) + "\n" + table();
+        return String.join("\n", lines) + "\n";
     }
 
     /** A find that is only a warning fails no test, so the reports of the build get it from the summary. */
@@ -344,13 +355,10 @@ public record Summary(
         return "Find: " + (FindText.isWhole(find.failure()) ? find.failure() : FindText.firstLine(find.failure()));
     }
 
-    /** {@return a text with this summary, without the finds} The console has shown each find already. */
-    public String withoutFinds(String text) {
-        return finds().map(find -> entry(find) + "\n").reduce(text, (rest, find) -> rest.replace(find, ""));
-    }
-
-    /** {@return the last part of the {@link #text}} */
-    public String table() {
+    private String table() {
+        if (!obstacle.isEmpty()) {
+            return "";
+        }
         List<String> lines = new ArrayList<>();
         rows.stream()
                 .collect(Collectors.groupingBy(Row::moment, LinkedHashMap::new, Collectors.toList()))
