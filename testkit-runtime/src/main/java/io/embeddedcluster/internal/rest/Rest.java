@@ -36,7 +36,10 @@ public final class Rest implements Activity {
 
     private static final Duration REAL_SHORT = Duration.ofSeconds(1);
     private static final Duration REAL_LONG = Duration.ofSeconds(2);
-    private static final Duration RETURN_LIMIT = Duration.ofSeconds(15);
+
+    /** How long the clients of an application can need to come back after a fault. */
+    public static final Duration RETURN_LIMIT = Duration.ofSeconds(15);
+
     private static final Duration LIMIT = Duration.ofMinutes(12);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(150);
 

@@ -14,8 +14,6 @@ import java.time.Duration;
 
 /** Waits for the application after the test method of a run with faults has ended. Threading: the thread of the test. */
 final class Aftermath {
-    private static final Duration RETURN_LIMIT = Duration.ofSeconds(15);
-
     private final FaultRun run;
     private final Trial trial;
     private final ArmedFaults faults;
@@ -38,7 +36,7 @@ final class Aftermath {
             if (population > 0) {
                 Polling.await(
                         "the clients are back",
-                        RETURN_LIMIT.minus(rest.quiet()),
+                        Rest.RETURN_LIMIT.minus(rest.quiet()),
                         () -> trial.world().moments().areBack(population));
             }
             rest.awaitAfterTest();
