@@ -1,5 +1,11 @@
 package io.embeddedcluster.internal.judge.delivery;
 
+import static io.embeddedcluster.internal.judge.delivery.EffectStories.had;
+import static io.embeddedcluster.internal.judge.delivery.EffectStories.hadAt;
+import static io.embeddedcluster.internal.judge.delivery.EffectStories.repeated;
+import static io.embeddedcluster.internal.judge.delivery.EffectStories.story;
+import static io.embeddedcluster.internal.judge.delivery.EffectStories.unmatched;
+
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.effect.EffectResult;
@@ -314,15 +320,6 @@ public final class EffectCheck {
         return reason.addTo(story(valid.get(0), first, second, repeated(same).because(reason.text())));
     }
 
-    private static EffectStory repeated(List<Effect> same) {
-        EffectStory often = had(same.get(0)).plus(same.size() == 2 ? " twice" : " " + same.size() + " times");
-        return same.get(0).isFromStore()
-                ? often
-                : often.plus((same.size() == 2 ? ", " : ", first ")
-                        + Story.at(same.get(0).call()) + " and "
-                        + Story.at(same.get(1).call()));
-    }
-
     private void missing() {
         records.forEach((name, same) -> {
             if (!effects.containsKey(name)) {
@@ -482,27 +479,7 @@ public final class EffectCheck {
         return records.getOrDefault(name, List.of());
     }
 
-    private static EffectStory had(Effect effect) {
-        return EffectStory.had(effect.list(), effect.value());
-    }
-
-    private static EffectStory hadAt(Effect effect) {
-        return had(effect).plus(" " + (effect.isFromStore() ? "at an unknown time" : Story.at(effect.call())));
-    }
-
     private EffectStory never(String name, String reason) {
         return EffectStory.never(question.list(), name).because(reason);
-    }
-
-    private static Story unmatched(Effect effect, String reason) {
-        return story(effect, hadAt(effect).plus(", but " + reason));
-    }
-
-    private static Story story(Effect effect, EffectStory told) {
-        return Story.of("", effect.call(), effect.call(), told);
-    }
-
-    private static Story story(InputRecord record, Effect one, Effect other, EffectStory told) {
-        return Story.of(record.log().partition(), one.call(), other.call(), told);
     }
 }
