@@ -36,7 +36,7 @@ class DocumentedNamesTest {
     @BeforeAll
     @Timeout(120)
     static void startSystemsWithAllFeatures() throws IOException {
-        try (ServerSocket service = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket service = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + service.getLocalPort();
             start(
                     "kafka --schema-registry --security plaintext --security ssl --security sasl_ssl --user shop:secret"

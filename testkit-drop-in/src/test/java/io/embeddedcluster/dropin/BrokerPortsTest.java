@@ -48,7 +48,7 @@ class BrokerPortsTest {
                     .inject("lose-answer");
             assertThatThrownBy(() -> client.incr("count")).isInstanceOf(JedisConnectionException.class);
             assertThat(loss.timesFired()).isOne();
-            assertThat(world.check().isValid()).isTrue();
+            assertThatThrownBy(world::check).hasMessageContaining("has compared nothing");
         }
     }
 }

@@ -46,8 +46,7 @@ class SchemaRegistryContainersTest {
             kafka.getDockerClient().unpauseContainerCmd(kafka.getContainerId()).exec();
 
             registry.stop();
-            assertThat(cluster.nodes()).allMatch(node -> node.isRunning());
-            assertThat(cluster.schemaRegistry().isRunning()).isFalse();
+            assertThat(cluster.nodes()).filteredOn(node -> !node.isRunning()).containsExactly(cluster.schemaRegistry());
             registry.start();
             assertThat(Registries.get(Registries.url(registry) + "/subjects").body())
                     .isEqualTo("[\"orders-value\"]");

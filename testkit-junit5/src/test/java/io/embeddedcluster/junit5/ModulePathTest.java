@@ -77,7 +77,7 @@ class ModulePathTest {
 
     /** The libraries that the testkit and JUnit need. The modules of the testkit become jars in this test. */
     private static final Pattern JARS = Pattern.compile(
-            "(testkit-(libraries|runtime|core|junit5)|junit-jupiter|junit-platform-(commons|engine|launcher)"
+            "(testkit-(libraries|runtime|explore|core|junit5)|junit-jupiter|junit-platform-(commons|engine|launcher)"
                     + "|opentest4j|apiguardian|jspecify).*\\.jar");
 
     /** Before the phase "package", and in an IDE, the class path has the compiler's classes, which use the libraries under their own names. */

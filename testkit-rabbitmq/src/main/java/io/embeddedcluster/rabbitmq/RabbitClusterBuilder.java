@@ -255,7 +255,7 @@ public final class RabbitClusterBuilder extends BuilderWithDefaults {
 
     private Map<String, String> settings() {
         Map<String, String> all = configFile.with(config);
-        // observed: 3.13.7 and 4.2.5 have no guest if they start with definitions.
+        // RabbitMQ creates no guest if it starts with definitions.
         if (definitions.filter(json -> !Accounts.names(json, "users").isEmpty()).isPresent()
                 && !all.containsKey("default_user")) {
             all.put("default_user", RabbitConfig.OWN_USER);

@@ -41,7 +41,7 @@ public record StepName(String api, @Nullable RequestSubject subject, boolean isI
         return new Place(Place.Kind.TARGET, request(), target());
     }
 
-    /** {@return whether both steps have the same subject, or both have none} */
+    /** {@return whether both steps have the same subject, or both have no subject} */
     public boolean hasSubjectOf(StepName other) {
         return Objects.equals(subject, other.subject);
     }

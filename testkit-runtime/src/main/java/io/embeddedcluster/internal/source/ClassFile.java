@@ -19,7 +19,7 @@ import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 
-/** What one class file shows, and reflection does not: the classes and members that it names, and the attributes that its source has written. */
+/** The parts of one class file that reflection hides: the classes and members that it names, and the attributes that its source has written. */
 public final class ClassFile {
 
     private static final int MAJOR_VERSION_INDEX = 7;

@@ -4,7 +4,7 @@ import io.embeddedcluster.internal.effect.EffectStory;
 import io.embeddedcluster.internal.judge.operation.Effect;
 import java.util.List;
 
-/** Begins the stories that {@link EffectCheck} tells about effects. */
+/** Makes the first words of the findings of {@link EffectCheck}. */
 final class EffectStories {
 
     private EffectStories() {}

@@ -155,7 +155,7 @@ public sealed interface Difference extends Serializable
     /** The application has stopped for good, after a server has lost its data. */
     record Stop(Sign sign, StepName step) implements Decisive {
 
-        /** What shows the stop. */
+        /** The sign of the stop. */
         public enum Sign {
             /** The server refuses the step. */
             REFUSAL,

@@ -103,6 +103,7 @@ class RabbitProgramTest {
                         + " --config-file definitions/production.conf --definitions definitions/production.json",
                 ProcessBuilder.Redirect.DISCARD);
         ConnectionFactory factory = new ConnectionFactory();
+        factory.setUsername("testkit"); // the users of the definitions have replaced guest
         factory.setPassword("a#b");
 
         try (Connection connection =
