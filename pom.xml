@@ -68,7 +68,7 @@
     <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- Switched on again in what is published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- What a published POM does with the address and the developer of the project. -->
@@ -79,22 +79,24 @@
     <kafka.schema.count>203</kafka.schema.count>
     <!-- The real clients that our own tests use. -->
     <kafka.client.version>4.4.0</kafka.client.version>
+    <!-- This jar also has the server that our quorum imitates, and with which the comparisons run. -->
     <zookeeper.client.version>3.9.6</zookeeper.client.version>
     <curator.version>5.9.0</curator.version>
+    <!-- The last line with JedisPooled and JedisSentineled, which we inject. The deep stages also run the newest Jedis. -->
     <jedis.version>7.5.3</jedis.version>
-    <amqp.client.version>5.38.0</amqp.client.version>
-    <qpid.jms.version>2.7.0</qpid.jms.version>
-    <rocketmq.client.version>5.5.0</rocketmq.client.version>
+    <amqp.client.version>5.39.0</amqp.client.version>
+    <qpid.jms.version>2.11.0</qpid.jms.version>
+    <rocketmq.client.version>5.5.1</rocketmq.client.version>
     <grpc.version>1.53.0</grpc.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
-    <h2.version>2.3.232</h2.version>
-    <hikari.version>6.3.3</hikari.version>
+    <h2.version>2.6.260</h2.version>
+    <hikari.version>7.1.0</hikari.version>
     <zonky.version>2.2.2</zonky.version>
     <jeromq.version>0.6.0</jeromq.version>
     <!-- The brokers that testkit-jms brings, and the clients of our own tests. -->
-    <artemis.version>2.57.0</artemis.version>
-    <activemq.version>6.3.3</activemq.version>
-    <!-- What belongs together in Spring Boot 3.5; the profile has the next generation. -->
+    <artemis.version>2.58.0</artemis.version>
+    <activemq.version>6.4.1</activemq.version>
+    <!-- We compile against Spring Boot 3.5, so that one jar fits Spring Boot 3 and 4. The profile spring-boot-4 has the newest release. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.version>6.2.19</spring.version>
     <spring.kafka.version>3.3.16</spring.kafka.version>
@@ -107,20 +109,21 @@
     <spring.activemq.version>6.1.8</spring.activemq.version>
     <spring.kafka.client.version>3.9.2</spring.kafka.client.version>
 
-    <netty.version>4.1.140.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <gson.version>2.15.0</gson.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <toxiproxy.version>2.1.11</toxiproxy.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <!-- We compile against JUnit 5, so that the extension runs on JUnit 5 and 6. -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- Stays as it is: later versions print text of their own into the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.5.0</archunit.version>
-    <jackson.version>2.22.0</jackson.version>
+    <archunit.version>1.5.1</archunit.version>
+    <jackson.version>2.23.1</jackson.version>
     <asm.version>9.11.1</asm.version>
     <commonmark.version>0.33.0</commonmark.version>
 
@@ -134,8 +137,8 @@
     <!-- InvalidBlockTag does not know @spec; FutureReturnValueIgnored fires at each channel operation of Netty;
          DefaultLocale is off unless asked for. -->
     <error-prone.options>-XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode -Xep:InvalidBlockTag:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:DefaultLocale:WARN</error-prone.options>
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- The profiles "lint" and "release" name a phase. -->
@@ -144,7 +147,6 @@
 
     <!-- Switched off where the tests run against a newer JUnit, whose deprecations are not ours to mend. -->
     <build.failOnWarning>true</build.failOnWarning>
-    <test.jvm>${java.home}/bin/java</test.jvm>
     <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
     <test.excludedGroups>slow,simulation,seeds,soak,comparison,redis-server,rabbitmq-server,amqp-clients,zeromq-clients,registry-clients,sql-servers,browser,python</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
@@ -435,12 +437,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
           <configuration>
             <!-- A repository takes a fixed version only once, so a failed build must not leave half of the modules there. -->
             <deployAtEnd>true</deployAtEnd>
@@ -449,13 +451,13 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <?m2e ignore?>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <configuration>
             <classesDirectory>${published.classes}</classesDirectory>
           </configuration>
@@ -531,6 +533,8 @@
                     <mainClass>${standalone.main}</mainClass>
                     <manifestEntries>
                       <Multi-Release>true</Multi-Release>
+                      <!-- For Lua, and for the compression libraries. -->
+                      <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     </manifestEntries>
                   </transformer>
                 </transformers>
@@ -572,7 +576,7 @@
           <?m2e ignore?>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.1</version>
           <executions>
             <execution>
               <!-- For the modules whose code runs while a cluster starts, or uses a private library: see LinkClasses. -->
@@ -607,7 +611,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -630,12 +634,11 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
-            <jvm>${test.jvm}</jvm>
             <classesDirectory>${published.classes}</classesDirectory>
-            <!-- Tests start tasks of CompletableFuture that wait. On two cores, JDK 25 gives all such tasks one thread. -->
-            <argLine>-XX:+UseSerialGC -Xmx2g -XX:ReservedCodeCacheSize=256m -Xshare:auto -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
+            <!-- Tests start tasks of CompletableFuture that wait. On two cores, the JDK gives all such tasks one thread. -->
+            <argLine>-XX:+UseSerialGC -Xmx2g -XX:ReservedCodeCacheSize=256m -Xshare:auto --enable-native-access=ALL-UNNAMED -Djava.util.concurrent.ForkJoinPool.common.parallelism=64 ${test.argLine}</argLine>
             <systemPropertyVariables>
               <!-- A buffer that is not released is reported, on the log, with where it was touched; CI looks for it. -->
               <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
@@ -665,7 +668,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -688,7 +691,7 @@
           <!-- A published POM has the version as a number, and the module's own dependencies. It has nothing that only this build needs. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <outputDirectory>${project.build.directory}</outputDirectory>
@@ -715,7 +718,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -729,7 +732,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <?m2e ignore?>
@@ -813,10 +816,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -1085,15 +1088,15 @@
     <profile>
       <id>spring-boot-4</id>
       <properties>
-        <spring.boot.version>4.2.0</spring.boot.version>
-        <spring.version>7.1.0</spring.version>
-        <spring.kafka.version>4.2.0</spring.kafka.version>
-        <spring.data.redis.version>4.2.0</spring.data.redis.version>
-        <spring.lettuce.version>7.8.0.RELEASE</spring.lettuce.version>
-        <spring.amqp.version>4.2.0</spring.amqp.version>
+        <spring.boot.version>4.2.1</spring.boot.version>
+        <spring.version>7.1.1</spring.version>
+        <spring.kafka.version>4.2.1</spring.kafka.version>
+        <spring.data.redis.version>4.2.1</spring.data.redis.version>
+        <spring.lettuce.version>7.9.0.RELEASE</spring.lettuce.version>
+        <spring.amqp.version>4.2.1</spring.amqp.version>
         <spring.artemis.group>org.apache.artemis</spring.artemis.group>
-        <spring.artemis.version>2.57.0</spring.artemis.version>
-        <spring.activemq.version>6.3.3</spring.activemq.version>
+        <spring.artemis.version>2.58.0</spring.artemis.version>
+        <spring.activemq.version>6.4.1</spring.activemq.version>
         <spring.kafka.client.version>4.4.0</spring.kafka.client.version>
       </properties>
     </profile>

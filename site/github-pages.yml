@@ -13,7 +13,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: 17, cache: maven }
+        with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: mamba-org/setup-micromamba@v2
       - run: bash site/build
       - uses: actions/upload-pages-artifact@v3

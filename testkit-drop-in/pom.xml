@@ -93,7 +93,7 @@
       <!-- The classes of docker-java name these annotations, and the compiler warns without them. -->
       <groupId>org.immutables</groupId>
       <artifactId>value-annotations</artifactId>
-      <version>2.10.1</version>
+      <version>2.12.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -18,6 +18,19 @@
     <module.name>io.embeddedcluster.jms.artemis</module.name>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- The Netty of this release of Artemis. With Netty 4.2, its journal cannot free a buffer. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>4.1.142.Final</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.artemis</groupId>
@@ -43,11 +56,10 @@
       <version>${artemis.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Some mirrors of Maven Central lack the newer versions of this module. -->
     <dependency>
       <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-openwire-protocol</artifactId>
-      <version>2.55.0</version>
+      <version>${artemis.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -17,7 +17,7 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <module.name>io.embeddedcluster.redis</module.name>
     <!-- The stable lines. CI repeats the tests with the newest versions. -->
-    <lettuce.version>6.8.1.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <standalone.jar>testkit-redis-standalone.jar</standalone.jar>
     <standalone.main>io.embeddedcluster.redis.internal.launcher.Main</standalone.main>
   </properties>
@@ -65,25 +65,25 @@
     <dependency>
       <groupId>org.redisson</groupId>
       <artifactId>redisson</artifactId>
-      <version>3.52.0</version>
+      <version>4.9.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.mockito</groupId>
       <artifactId>mockito-core</artifactId>
-      <version>5.24.0</version>
+      <version>5.25.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-test</artifactId>
-      <version>3.6.6</version>
+      <version>3.9.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jetbrains.kotlinx</groupId>
       <artifactId>kotlinx-coroutines-core-jvm</artifactId>
-      <version>1.7.3</version>
+      <version>1.11.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -56,10 +56,11 @@
       <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- Its line 2 shares Jackson 2 with Avro. Line 3 would bring a second Jackson. -->
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
-      <version>1.5.9</version>
+      <version>2.0.8</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -75,13 +76,13 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-      <version>4.36.0</version>
+      <version>4.37.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.google.api.grpc</groupId>
       <artifactId>proto-google-common-protos</artifactId>
-      <version>2.59.0</version>
+      <version>2.85.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -149,7 +150,6 @@
               <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <silent>true</silent>
               <includeArtifactIds>avro,jackson-annotations,jackson-core,jackson-databind,json-schema-validator,protobuf-java,proto-google-common-protos,wire-schema-jvm,wire-runtime-jvm,okio-jvm,kotlin-stdlib,slf4j-api,slf4j-nop</includeArtifactIds>
               <outputDirectory>${bundle.folder}</outputDirectory>
               <outputFile>${bundle.folder}/jars.txt</outputFile>

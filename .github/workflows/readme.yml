@@ -14,7 +14,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: 17, cache: maven }
+        with: { distribution: temurin, java-version: 25, cache: maven }
       - run: mvn package -Ddemo -pl testkit-core -am && java -jar testkit-core/target/testkit-standalone.jar demo
       # Our tests explore wrong applications on purpose, so their finds do not belong into the summary of the job.
       - run: GITHUB_STEP_SUMMARY= mvn -B verify

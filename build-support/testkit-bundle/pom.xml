@@ -43,7 +43,6 @@
                 <goal>build-classpath</goal>
               </goals>
               <configuration>
-                <silent>true</silent>
                 <outputDirectory>${bundle.folder}</outputDirectory>
                 <outputFile>${bundle.folder}/jars.txt</outputFile>
                 <prefix>META-INF/${project.artifactId}</prefix>

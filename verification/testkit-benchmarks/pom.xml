@@ -48,7 +48,7 @@
     <dependency>
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka-test</artifactId>
-      <version>4.2.0</version>
+      <version>4.2.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -74,13 +74,13 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>7.5.3</version>
+      <version>8.0.2</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.github.fppt</groupId>
       <artifactId>jedis-mock</artifactId>
-      <version>1.1.18</version>
+      <version>1.1.21</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

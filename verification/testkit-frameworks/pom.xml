@@ -52,14 +52,14 @@
     <dependency>
       <groupId>org.testng</groupId>
       <artifactId>testng</artifactId>
-      <version>7.12.0</version>
+      <version>7.13.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Has JUnit's platform run tests of TestNG beside the others of this module. -->
       <groupId>org.junit.support</groupId>
       <artifactId>testng-engine</artifactId>
-      <version>1.1.0</version>
+      <version>1.1.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -14,7 +14,7 @@
   <description>Explores an application with the usual HTTP clients, whose tests have the usual stubs.</description>
 
   <properties>
-    <okhttp.version>4.12.0</okhttp.version>
+    <okhttp.version>5.5.1</okhttp.version>
     <!-- The manifest of a jar that MockServer brings names files that do not exist. -->
     <compiler.lint>-Xlint:all,-processing,-classfile,-path</compiler.lint>
   </properties>
@@ -36,17 +36,17 @@
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
-      <version>5.5.2</version>
+      <version>5.7</version>
     </dependency>
     <dependency>
       <groupId>com.squareup.okhttp3</groupId>
-      <artifactId>okhttp</artifactId>
+      <artifactId>okhttp-jvm</artifactId>
       <version>${okhttp.version}</version>
     </dependency>
     <dependency>
       <groupId>io.projectreactor.netty</groupId>
       <artifactId>reactor-netty-http</artifactId>
-      <version>1.2.18</version>
+      <version>1.4.1</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -73,7 +73,7 @@
     <dependency>
       <groupId>org.wiremock</groupId>
       <artifactId>wiremock-standalone</artifactId>
-      <version>3.13.2</version>
+      <version>3.13.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -15,7 +15,7 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <rocketmq.server.version>5.5.0</rocketmq.server.version>
+    <rocketmq.server.version>5.5.1</rocketmq.server.version>
   </properties>
 
   <dependencyManagement>

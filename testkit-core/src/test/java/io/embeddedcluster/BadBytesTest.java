@@ -43,7 +43,7 @@ class BadBytesTest {
      *
      * @param reason what the journal must say about them
      */
-    private record Nonsense(String name, ByteBuffer toBroker, ByteBuffer toQuorumNode, String reason) {
+    record Nonsense(String name, ByteBuffer toBroker, ByteBuffer toQuorumNode, String reason) {
         @Override
         public String toString() {
             return name;

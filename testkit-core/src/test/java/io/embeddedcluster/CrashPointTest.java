@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class CrashPointTest {
 
-    private enum DiskPoint {
+    enum DiskPoint {
         WRITE,
         BEFORE_SYNC,
         AFTER_SYNC;

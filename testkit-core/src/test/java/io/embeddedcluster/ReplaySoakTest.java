@@ -43,7 +43,7 @@ class ReplaySoakTest {
      *
      * @param kind the type of fault that reveals the mistake
      */
-    private record Careless(String what, FaultKind kind, Map<String, String> config, Predicate<Run> hasFailed) {
+    record Careless(String what, FaultKind kind, Map<String, String> config, Predicate<Run> hasFailed) {
 
         @Override
         public String toString() {

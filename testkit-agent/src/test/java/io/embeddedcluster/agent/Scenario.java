@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -62,11 +60,9 @@ interface Scenario {
         return task;
     }
 
-    /** Needs JDK 21. */
-    private static <T> Future<T> inVirtualThread(Callable<T> steps) throws ReflectiveOperationException {
-        return ((ExecutorService) Executors.class
-                        .getMethod("newVirtualThreadPerTaskExecutor")
-                        .invoke(null))
-                .submit(steps);
+    private static <T> Future<T> inVirtualThread(Callable<T> steps) {
+        FutureTask<T> task = new FutureTask<>(steps);
+        Thread.startVirtualThread(task);
+        return task;
     }
 }

@@ -16,8 +16,6 @@ import org.jacoco.agent.rt.RT;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.mockito.Mockito;
@@ -94,7 +92,6 @@ class SkippedTimeTest {
     /** The JVM does not name a virtual thread that owns a monitor, so the agent does not skip such a wait. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "MONITOR_OF_A_SLEEPER")
-    @EnabledForJreRange(min = JRE.JAVA_24)
     void idleHourOfAVirtualThreadIsSkipped(LongWait wait) throws IOException {
         assertPasses(wait + Scenario.VIRTUAL);
     }
@@ -107,7 +104,6 @@ class SkippedTimeTest {
 
     @ParameterizedTest
     @EnumSource
-    @EnabledForJreRange(min = JRE.JAVA_24)
     void clockStandsWhileAVirtualThreadWakesUp(HandOver way) throws IOException {
         assertPasses(way + Scenario.VIRTUAL);
     }

@@ -220,7 +220,7 @@ class ReferenceTest {
                             ApiVersionsResponse.TYPE)
                     .apiKeys()
                     .stream()
-                    .sorted(Comparator.comparing(ApiVersionsResponse.ApiVersion::apiKey))
+                    .sorted(Comparator.comparingInt(ApiVersionsResponse.ApiVersion::apiKey))
                     .forEach(range -> {
                         String name = ApiKey.forId(range.apiKey()).orElseThrow().name();
                         table.row(

@@ -100,8 +100,9 @@ class ExploredLatenessTest {
 
         @Test
         void test() {
-            CompletableFuture.allOf(after(0, this::workUnlessLocked), after(0, this::workUnlessLocked))
-                    .join();
+            CompletableFuture<?> first = after(0, this::workUnlessLocked);
+            CompletableFuture<?> second = after(0, this::workUnlessLocked);
+            CompletableFuture.allOf(first, second).join();
             assertThat(workCount).hasValue(1);
         }
     }

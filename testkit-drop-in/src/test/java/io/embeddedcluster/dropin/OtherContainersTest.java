@@ -360,11 +360,15 @@ class OtherContainersTest {
         @Test
         void bMisspellsItsMoment() {
             DropIn.world().faults().at("INCR of key cuont").inject("lose-answer");
-            cFindsTheServerRunning();
+            useTheServer();
         }
 
         @Test
         void cFindsTheServerRunning() {
+            useTheServer();
+        }
+
+        private static void useTheServer() {
             try (Jedis client = client(REDIS)) {
                 assertThat(client.incr("count")).isPositive();
             }

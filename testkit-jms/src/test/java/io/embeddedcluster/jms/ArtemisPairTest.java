@@ -51,6 +51,10 @@ class ArtemisPairTest {
 
     @Test
     void backupTakesOverFromIsolatedBroker() {
+        assertTakeoverFromIsolatedBroker();
+    }
+
+    private void assertTakeoverFromIsolatedBroker() {
         ClusterNode former = cluster.active();
         load.awaitProgress();
 
@@ -85,7 +89,7 @@ class ArtemisPairTest {
 
         assertThat(hasStalled).isTrue();
         assertThat(readJournal()).doesNotContain("broker-waiting");
-        backupTakesOverFromIsolatedBroker();
+        assertTakeoverFromIsolatedBroker();
     }
 
     @Test

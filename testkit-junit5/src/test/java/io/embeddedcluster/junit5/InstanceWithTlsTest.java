@@ -30,7 +30,7 @@ class InstanceWithTlsTest {
 
     private static String addresses(Admin admin) throws Exception {
         return admin.describeCluster().nodes().get().stream()
-                .sorted(Comparator.comparing(node -> node.id()))
+                .sorted(Comparator.comparingInt(node -> node.id()))
                 .map(node -> node.host() + ":" + node.port())
                 .collect(Collectors.joining(","));
     }

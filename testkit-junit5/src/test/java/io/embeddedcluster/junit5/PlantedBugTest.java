@@ -38,6 +38,10 @@ class PlantedBugTest {
         @Test
         @PlantedBug(APPENDS_DUPLICATES)
         void anOrderIsStoredOnce(Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
+            storeAnOrderAndCheck(cluster, shop);
+        }
+
+        private static void storeAnOrderAndCheck(Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
             cluster.faults().onEveryBroker().request(PRODUCE).once().loseAnswer();
 
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
@@ -47,7 +51,7 @@ class PlantedBugTest {
 
         @Test
         void withoutTheBug(Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
-            anOrderIsStoredOnce(cluster, shop);
+            storeAnOrderAndCheck(cluster, shop);
         }
     }
 

@@ -10,7 +10,8 @@ import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.jvm.ChildJvm;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -51,7 +52,7 @@ class GuardedSocketsTest {
                 print(
                         "native",
                         () -> new Bootstrap()
-                                .group(new EpollEventLoopGroup(1))
+                                .group(new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory()))
                                 .channel(EpollSocketChannel.class)
                                 .handler(new ChannelInboundHandlerAdapter())
                                 .connect(address)

@@ -23,7 +23,7 @@ final class RegisterOperations {
             unseen.remove(call.operation() instanceof CompareAndSet<?> swap ? swap.expected() : call.result());
         }
         return new OperationModel<>(initial, calls) {
-            /** Writes of values that no call reads or expects can replace one another. */
+            // Writes of values that no call reads or expects can replace one another.
             @Override
             public Object kind(Call call) {
                 return call.operation() instanceof Write<?> write && unseen.contains(write.value())

@@ -263,7 +263,7 @@ final class MessageEmitter {
             lines.addAll(choice(presentAmongTagged(code), putIfSet, List.of()));
         }
         lines.add("out.writeTaggedFields(tagged);");
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static List<FieldCode> tagged(List<FieldCode> fields) {
@@ -341,6 +341,6 @@ final class MessageEmitter {
         }
         lines.addAll(otherwise);
         lines.add("}");
-        return lines;
+        return List.copyOf(lines);
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
  * Puts a shell script in front of a jar, so that the file is a program and still a jar.
  *
  * <p>A zip archive names the place of each file as an offset from the beginning. {@code java -jar} copes with offsets that ignore
- * the script, but {@code javac} of JDK 17 does not. So this class adds the script's length to each offset.
+ * the script, but {@code javac} does not. So this class adds the script's length to each offset.
  *
  * @spec https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT .ZIP File Format Specification
  */

@@ -37,7 +37,7 @@ public final class RelocateLibraries {
         Map<Path, byte[]> result = new TreeMap<>();
         classes.forEach((name, code) -> {
             ClassWriter writer = new ClassWriter(0);
-            new ClassReader(code).accept(new ClassRemapper(writer, relocation), 0);
+            new ClassReader(code).accept(new WithoutFlightRecorder(new ClassRemapper(writer, relocation)), 0);
             result.put(output.resolve(relocation.map(name) + SUFFIX), writer.toByteArray());
         });
         OutputFolder.update(output, result);

@@ -29,6 +29,7 @@ public final class LinkedSample implements Callable<List<Object>> {
         return results;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void captures(long wide, double fraction, String text) {
         LongBinaryOperator sum = (a, b) -> a + b + wide + (long) (fraction * 4) + text.length() + results.size();
         results.add(sum.applyAsLong(1, 2));

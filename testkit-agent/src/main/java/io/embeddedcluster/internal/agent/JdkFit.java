@@ -20,52 +20,45 @@ final class JdkFit {
 
     private static final String OWN_PACKAGE = JdkFit.class.getPackageName().replace('.', '/');
     private static final String REMEDY = " (expected: a newer testkit, or an older JDK)";
-    private static final int ALWAYS = 17;
-    private static final int VIRTUAL_THREADS = 21;
-    private static final int VIRTUAL_SELECTS = 24;
 
-    /**
-     * A method of the JDK that must call some hooks after the rewriting.
-     *
-     * @param since the first version of Java that has the method
-     */
-    private record Place(int since, String type, String method, List<String> hooks) {}
+    /** A method of the JDK that must call some hooks after the rewriting. */
+    private record Place(String type, String method, List<String> hooks) {}
 
     private static final List<Place> PLACES = List.of(
-            place(ALWAYS, "java/io/FileInputStream", "open", "reading"),
-            place(ALWAYS, "java/io/FileOutputStream", "open", "writing"),
-            place(ALWAYS, "java/io/RandomAccessFile", "open", "opening"),
-            place(ALWAYS, "java/lang/ProcessBuilder", "start", "started"),
-            place(ALWAYS, "java/lang/Thread", "start", "starting"),
-            place(ALWAYS, "java/lang/Thread", "interrupt", "setInterrupted"),
-            place(ALWAYS, "java/time/Clock", "currentInstant", "adjust"),
-            place(ALWAYS, "java/util/concurrent/locks/LockSupport", "park", "parking", "parked"),
-            place(ALWAYS, "java/util/concurrent/locks/LockSupport", "unpark", "unparking"),
-            place(ALWAYS, "sun/nio/ch/FileChannelImpl", "open", "opening"),
-            place(ALWAYS, "sun/nio/ch/Net", "connect", "connected"),
-            place(ALWAYS, "sun/nio/ch/NioSocketImpl", "accept", "accept"),
-            place(ALWAYS, "sun/nio/ch/NioSocketImpl", "park", "poll"),
-            place(ALWAYS, "sun/nio/ch/SelectorImpl", "lockAndDoSelect", "selectsFor"),
-            place(ALWAYS, "sun/nio/ch/SelectorImpl", "begin", "selecting"),
-            place(ALWAYS, "sun/nio/ch/SelectorImpl", "end", "awake"),
-            place(ALWAYS, "sun/nio/ch/ServerSocketChannelImpl", "implAccept", "accept"),
-            place(ALWAYS, "sun/nio/ch/SocketChannelImpl", "lockedConfigureBlocking", "configuring"),
-            place(ALWAYS, "sun/nio/ch/SocketDispatcher", "read", "reading", "read"),
-            place(ALWAYS, "sun/nio/ch/SocketDispatcher", "readv", "reading", "read"),
-            place(ALWAYS, "sun/nio/ch/SocketDispatcher", "write", "wrote"),
-            place(ALWAYS, "sun/nio/ch/SocketDispatcher", "writev", "wrote"),
-            place(ALWAYS, "sun/nio/ch/SocketDispatcher", "close", "closing"),
-            place(ALWAYS, "sun/nio/ch/UnixDomainSockets", "connect", "connected"),
-            place(VIRTUAL_THREADS, "java/lang/VirtualThread", "start", "starting"),
-            place(VIRTUAL_THREADS, "sun/nio/ch/Poller", "poll", "awaiting", "awake"),
-            place(VIRTUAL_SELECTS, "sun/nio/ch/Poller", "pollSelector", "awaiting", "awake"));
+            place("java/io/FileInputStream", "open", "reading"),
+            place("java/io/FileOutputStream", "open", "writing"),
+            place("java/io/RandomAccessFile", "open", "opening"),
+            place("java/lang/ProcessBuilder", "start", "started"),
+            place("java/lang/Thread", "start", "starting"),
+            place("java/lang/Thread", "interrupt", "setInterrupted"),
+            place("java/time/Clock", "currentInstant", "adjust"),
+            place("java/util/concurrent/locks/LockSupport", "park", "parking", "parked"),
+            place("java/util/concurrent/locks/LockSupport", "unpark", "unparking"),
+            place("sun/nio/ch/FileChannelImpl", "open", "opening"),
+            place("sun/nio/ch/Net", "connect", "connected"),
+            place("sun/nio/ch/NioSocketImpl", "accept", "accept"),
+            place("sun/nio/ch/NioSocketImpl", "park", "poll"),
+            place("sun/nio/ch/SelectorImpl", "lockAndDoSelect", "selectsFor"),
+            place("sun/nio/ch/SelectorImpl", "begin", "selecting"),
+            place("sun/nio/ch/SelectorImpl", "end", "awake"),
+            place("sun/nio/ch/ServerSocketChannelImpl", "implAccept", "accept"),
+            place("sun/nio/ch/SocketChannelImpl", "lockedConfigureBlocking", "configuring"),
+            place("sun/nio/ch/SocketDispatcher", "read", "reading", "read"),
+            place("sun/nio/ch/SocketDispatcher", "readv", "reading", "read"),
+            place("sun/nio/ch/SocketDispatcher", "write", "wrote"),
+            place("sun/nio/ch/SocketDispatcher", "writev", "wrote"),
+            place("sun/nio/ch/SocketDispatcher", "close", "closing"),
+            place("sun/nio/ch/UnixDomainSockets", "connect", "connected"),
+            place("java/lang/VirtualThread", "start", "starting"),
+            place("sun/nio/ch/Poller", "poll", "awaiting", "awake"),
+            place("sun/nio/ch/Poller", "pollSelector", "awaiting", "awake"));
 
     private final ClassLoader jdk;
     private final int version;
 
     /**
      * @param jdk has the class files
-     * @param version of Java, such as 17
+     * @param version of Java, such as 25
      */
     JdkFit(ClassLoader jdk, int version) {
         this.jdk = jdk;
@@ -77,14 +70,14 @@ final class JdkFit {
                 ClassLoader.getPlatformClassLoader(), Runtime.version().feature());
     }
 
-    private static Place place(int since, String type, String method, String... hooks) {
-        return new Place(since, type, method, List.of(hooks));
+    private static Place place(String type, String method, String... hooks) {
+        return new Place(type, method, List.of(hooks));
     }
 
     /** {@return why the agent can rewrite no class; empty if it can} */
     String againstAgent() {
         try {
-            ClassReader unused = read("java/lang/Thread");
+            var _ = read("java/lang/Thread");
             return "";
         } catch (IllegalArgumentException unknownVersion) {
             return "the testkit's agent cannot read the classes of Java " + version + REMEDY;
@@ -95,8 +88,7 @@ final class JdkFit {
     String againstJumps() {
         List<String> misfits = new ArrayList<>();
         for (Place place : PLACES) {
-            if (version >= place.since()
-                    && !hooksIn(place.type(), place.method()).containsAll(place.hooks())) {
+            if (!hooksIn(place.type(), place.method()).containsAll(place.hooks())) {
                 misfits.add(place.type().replace('/', '.') + "." + place.method());
             }
         }
@@ -108,7 +100,7 @@ final class JdkFit {
         return "the agent's hook in " + place + " does not fit Java " + version + REMEDY;
     }
 
-    /** {@return the hooks that the overloads of a method call} A JDK can move a method into the superclass, as Java 25 does with {@code close}. */
+    /** {@return the hooks that the overloads of a method call} A method can lie in the superclass, as {@code close} does. */
     private Set<String> hooksIn(@Nullable String typeName, String method) {
         ClassReader type = typeName == null ? null : read(typeName);
         if (type == null) {

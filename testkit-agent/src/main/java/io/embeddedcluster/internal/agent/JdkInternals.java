@@ -79,7 +79,7 @@ final class JdkInternals {
      * @throws LinkageError whose message is the missing part
      */
     static void link() {
-        int unused = number(FileDescriptor.in);
+        var _ = number(FileDescriptor.in);
         setInterrupted(Thread.currentThread(), false);
     }
 

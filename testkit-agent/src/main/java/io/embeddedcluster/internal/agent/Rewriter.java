@@ -54,7 +54,7 @@ final class Rewriter implements ClassFileTransformer {
 
     void install(Instrumentation jvm) throws UnmodifiableClassException {
         // The JVM does not show a transformer the classes that the transformer itself loads.
-        byte[] unused = rewrite(null, new ClassReader(bytesOf(Thread.class)));
+        var _ = rewrite(null, new ClassReader(bytesOf(Thread.class)));
         jvm.addTransformer(this, true);
         List<Class<?>> early = new ArrayList<>();
         for (Class<?> loaded : jvm.getAllLoadedClasses()) {

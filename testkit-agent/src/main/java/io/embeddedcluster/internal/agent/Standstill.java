@@ -96,13 +96,13 @@ final class Standstill {
 
     /** {@return whether a blocked thread needs a monitor that another thread keeps during its own wait} */
     private static boolean isBehindOtherWaiter(Waiter blocked) {
-        long id = blocked.thread.getId();
+        long id = blocked.thread.threadId();
         ThreadInfo seen = ManagementFactory.getThreadMXBean().getThreadInfo(id);
         if (seen == null || seen.getLockInfo() == null || seen.getLockOwnerId() == id) {
             return false;
         }
         return Waiter.all().stream()
-                .filter(owner -> owner.thread.getId() == seen.getLockOwnerId())
+                .filter(owner -> owner.thread.threadId() == seen.getLockOwnerId())
                 .anyMatch(owner -> !(owner.presentWait() instanceof Wait.OnMonitor releasing
                         && System.identityHashCode(releasing.monitor)
                                 == seen.getLockInfo().getIdentityHashCode()));

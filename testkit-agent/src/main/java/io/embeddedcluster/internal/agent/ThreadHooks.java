@@ -44,7 +44,7 @@ public final class ThreadHooks {
         sleep(millis, 0);
     }
 
-    /** Replaces the method of JDK 19. */
+    /** Replaces {@link Thread#sleep(Duration)}. */
     public static void sleep(Duration time) throws InterruptedException {
         long nanos = TimeUnit.NANOSECONDS.convert(time);
         if (nanos >= 0) {

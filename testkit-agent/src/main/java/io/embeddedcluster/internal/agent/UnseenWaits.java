@@ -24,7 +24,7 @@ final class UnseenWaits {
             if (waiter.presentWait() == null && !waiter.isVirtual) {
                 Sample now = new Sample(
                         waiter.lastWaitNumber(),
-                        ManagementFactory.getThreadMXBean().getThreadCpuTime(waiter.thread.getId()));
+                        ManagementFactory.getThreadMXBean().getThreadCpuTime(waiter.thread.threadId()));
                 samples.put(waiter, now);
                 Sample before = earlier.get(waiter);
                 if (before != null

@@ -41,7 +41,7 @@ final class Waiter {
 
     private Waiter(Thread thread) {
         this.thread = thread;
-        isVirtual = thread.getClass().getName().equals("java.lang.VirtualThread");
+        isVirtual = thread.isVirtual();
     }
 
     static void register(Thread thread) {

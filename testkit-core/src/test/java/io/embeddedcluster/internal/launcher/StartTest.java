@@ -78,9 +78,6 @@ class StartTest {
                 System.getProperty("java.class.path"),
                 Main.class.getName(),
                 "start"));
-        if (Runtime.version().feature() >= 24) {
-            command.add(1, "--sun-misc-unsafe-memory-access=allow");
-        }
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).start();
         errors = CompletableFuture.supplyAsync(

@@ -40,8 +40,7 @@ class SiteInBrowserTest {
 
     @AfterEach
     void noPageHasAnError() {
-        // The stylesheet of JDK 17's Javadoc asks for a font that it does not bring.
-        assertThat(browser.console()).allMatch(message -> message.toString().contains("fonts/dejavu.css"));
+        assertThat(browser.console()).isEmpty();
     }
 
     @AfterAll

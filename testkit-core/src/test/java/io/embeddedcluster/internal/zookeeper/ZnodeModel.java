@@ -240,7 +240,7 @@ final class ZnodeModel {
         private Step accept(WriteResult result) {
             countQuotas();
             listings.forEach(Runnable::run);
-            touched.forEach(path -> present.computeIfPresent(path, (unused, view) -> {
+            touched.forEach(path -> present.computeIfPresent(path, (_, view) -> {
                 List<String> listed = List.copyOf(children.getOrDefault(path, new HashSet<>()));
                 return new ZnodeView(view.text(), view.stat(), listed, view.acl());
             }));

@@ -30,9 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 @EmbeddedRedis(cluster = false, config = "appendonly=yes")
 class LockExpiresBeforeTheWrite extends Entry {
 
-    private static final String AS_OWNER =
-            "if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end redis.call(%s) return 1";
-
     private RedisClient client;
     private List<Worker> workers = List.of();
 
@@ -87,6 +84,10 @@ class LockExpiresBeforeTheWrite extends Entry {
 
     private static boolean asOwner(RedisCommands<String, String> redis, String command, String owner, String value) {
         return redis.<Boolean>eval(
-                AS_OWNER.formatted(command), ScriptOutputType.BOOLEAN, new String[] {"lock", "invoice"}, owner, value);
+                "if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end redis.call(" + command + ") return 1",
+                ScriptOutputType.BOOLEAN,
+                new String[] {"lock", "invoice"},
+                owner,
+                value);
     }
 }

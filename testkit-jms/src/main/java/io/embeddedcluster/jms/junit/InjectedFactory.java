@@ -91,6 +91,7 @@ final class InjectedFactory implements InvocationHandler {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (method.getName().equals("equals")) {
             return proxy == arguments[0];

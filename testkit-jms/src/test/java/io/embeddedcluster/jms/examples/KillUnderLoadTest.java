@@ -28,6 +28,10 @@ class KillUnderLoadTest {
     @Test
     @EmbeddedJms(nodes = 2, queues = "orders", history = true)
     void eachOrderIsShipped(JmsCluster jms, ConnectionFactory factory, World world) {
+        shipOrdersAcrossAKill(jms, factory, world);
+    }
+
+    private static void shipOrdersAcrossAKill(JmsCluster jms, ConnectionFactory factory, World world) {
         Effects<String> shipped = world.effects("shipped");
         JMSContext shipper = factory.createContext();
         shipper.createConsumer(shipper.createQueue("orders")).setMessageListener(order -> shipped.add(text(order)));
@@ -53,7 +57,7 @@ class KillUnderLoadTest {
     @Test
     @EmbeddedJms(broker = JmsBroker.CLASSIC, nodes = 2, queues = "orders", history = true)
     void eachOrderIsShippedByClassic(JmsCluster jms, ConnectionFactory factory, World world) {
-        eachOrderIsShipped(jms, factory, world);
+        shipOrdersAcrossAKill(jms, factory, world);
     }
 
     private static boolean send(JMSContext shop, String order) {

@@ -86,10 +86,9 @@ class ConnectionStatesTest {
             Thread maker = Thread.currentThread();
             return new ZooKeeper(connect, timeoutMillis, watcher, readOnly) {
 
-                /**
-                 * Curator calls this method between these two steps, on the event thread of the first client. So this method creates the
-                 * second client.
-                 */
+                // Curator calls this method between these two steps, on the event thread of the first client. So this
+                // method creates the
+                // second client.
                 @Override
                 public long getSessionId() {
                     if (Thread.currentThread() == maker && maker.getName().endsWith("-EventThread")) {

@@ -102,12 +102,16 @@ class ExploredSuiteTest {
     static class LimitedTestCase {
         @Test
         void aIsLong(RedisCluster redis) throws InterruptedException {
-            bIsShort(redis);
+            writeAKey(redis);
             Thread.sleep(2_000);
         }
 
         @Test
         void bIsShort(RedisCluster redis) {
+            writeAKey(redis);
+        }
+
+        private static void writeAKey(RedisCluster redis) {
             retrying(redis, client -> assertThat(client.sadd("cart", "coat")).isLessThan(2));
         }
     }

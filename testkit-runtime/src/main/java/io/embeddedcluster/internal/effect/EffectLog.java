@@ -90,6 +90,7 @@ public final class EffectLog implements AutoCloseable {
     }
 
     /** {@return a function that counts the effects of a list from now on} */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public ToLongFunction<String> countFromNow() {
         Map<String, Long> present = counts;
         Map<String, Long> earlier = Map.copyOf(present);

@@ -102,6 +102,7 @@ public class NodeHandle implements ClusterNode {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public final boolean equals(Object other) {
         return other instanceof NodeHandle handle && handle.control == control;
     }

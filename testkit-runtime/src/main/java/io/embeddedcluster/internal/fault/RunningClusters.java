@@ -62,6 +62,7 @@ public final class RunningClusters {
     }
 
     /** Removes a cluster that an annotation has declared. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public static void forget(RunningCluster cluster) {
         ALL.removeIf(member -> member.cluster() == cluster);
     }
@@ -78,6 +79,7 @@ public final class RunningClusters {
     }
 
     /** Runs the closing of an engine, unless a watcher defers it. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     static void close(Engine engine, Runnable closing) {
         Runnable ending = () -> {
             ALL.removeIf(member -> member.engine() == engine);

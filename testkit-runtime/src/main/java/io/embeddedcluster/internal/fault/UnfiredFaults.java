@@ -69,6 +69,7 @@ public final class UnfiredFaults {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     synchronized void remove(Object subject) {
         entries.removeIf(entry -> entry.subject() == subject);
     }

@@ -64,6 +64,7 @@ public final class ClusterAtFailure extends Exception {
      * @param sinceMicros when the test began, on the clock of the first cluster
      * @return the exception to throw; a new one if it begins with findings of the history
      */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     static Throwable attachTo(
             Throwable failure, List<Reported<?>> clusters, Optional<ExtensionContext> test, long sinceMicros) {
         if (failure instanceof TestAbortedException

@@ -63,6 +63,7 @@ final class FilledFields {
      *
      * @throws ExtensionConfigurationException if a constructor received the old cluster
      */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     static void followCluster(ClusterSystem<?, ?> system, ExtensionContext test) {
         RunningCluster cluster = ClusterDeclaration.require(system, test).cluster();
         for (Object instance : test.getRequiredTestInstances().getAllInstances()) {
@@ -84,6 +85,7 @@ final class FilledFields {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void followCluster() {
         RunningCluster current = ClusterDeclaration.require(system, context).cluster();
         if (current != cluster) {

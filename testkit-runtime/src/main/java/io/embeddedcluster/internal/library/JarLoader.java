@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -36,6 +38,7 @@ public class JarLoader extends ClassLoader {
      * @param testkit has the classes of the module
      * @param ownPackages the beginning of the names of these classes, with a dot at its end
      */
+    @SuppressWarnings("this-escape") // the call of the superclass reaches no subclass
     public JarLoader(String name, Jars jars, ClassLoader testkit, String ownPackages) {
         super(name, getPlatformClassLoader());
         this.jars = jars;
@@ -88,12 +91,11 @@ public class JarLoader extends ClassLoader {
                 files(name).stream().map(contents -> url(name, contents)).toList());
     }
 
-    @SuppressWarnings("deprecation") // JDK 17 has no other way to give a URL its handler.
     private URL url(String name, byte[] contents) {
         try {
-            return new URL(getName(), "", -1, "/" + name, new Resource(contents));
-        } catch (MalformedURLException e) {
-            throw new UncheckedIOException(e);
+            return URL.of(new URI(getName(), null, "/" + name, null), new Resource(contents));
+        } catch (MalformedURLException | URISyntaxException e) {
+            throw new IllegalStateException(e);
         }
     }
 

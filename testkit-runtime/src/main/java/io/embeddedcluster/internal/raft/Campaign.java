@@ -79,6 +79,7 @@ abstract class Campaign extends Role {
         checkMajority();
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void checkMajority() {
         if (core().role() == this && core().quorum().hasMajority(granted::contains)) {
             won();

@@ -60,7 +60,7 @@ public final class ClassFile {
         try {
             // ASM refuses each Java that is newer than itself, although the parts that we read stay the same.
             byte[] known = file.clone();
-            known[MAJOR_VERSION_INDEX] = Opcodes.V17;
+            known[MAJOR_VERSION_INDEX] = Opcodes.V25;
             return new ClassFile(new ClassReader(known));
         } catch (RuntimeException malformed) {
             throw new IOException("a class file has an unknown format", malformed);

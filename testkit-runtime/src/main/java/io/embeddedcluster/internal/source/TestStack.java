@@ -36,7 +36,7 @@ public final class TestStack {
         }
         frames.removeIf(frame -> isIn(OF_THE_JDK, frame));
         Collections.reverse(frames);
-        return frames;
+        return List.copyOf(frames);
     }
 
     /** {@return whether a stack belongs to the test, or to one of its conditions} */

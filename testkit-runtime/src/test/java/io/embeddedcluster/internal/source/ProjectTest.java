@@ -246,7 +246,7 @@ class ProjectTest {
      */
     private static byte[] classFile(String name, String annotation) {
         ClassWriter file = new ClassWriter(0);
-        file.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, name.replace('.', '/'), null, "java/lang/Object", null);
+        file.visit(Opcodes.V25, Opcodes.ACC_PUBLIC, name.replace('.', '/'), null, "java/lang/Object", null);
         if (!annotation.isEmpty()) {
             file.visitAnnotation(annotation, true).visitEnd();
         }

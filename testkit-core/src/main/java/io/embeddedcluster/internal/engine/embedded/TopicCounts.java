@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ record TopicCounts(BrokerLogs logs, Groups groups) {
                 counts.put(Place.topic(topic.name()), count(topic.name(), partitions, progress));
             }
         }
-        return counts;
+        return Collections.unmodifiableMap(counts);
     }
 
     /** {@return for each partition that a group reads or has read, which offsets the group has finished} */

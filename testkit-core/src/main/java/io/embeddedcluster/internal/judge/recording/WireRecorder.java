@@ -70,49 +70,38 @@ public final class WireRecorder implements ExchangeObserver {
     /** The messages are generated classes, so they cannot have a method for this. */
     private Exchange begin(Sender sender, WireMessage request) {
         Arrival arrival = new Arrival(recording, Call.begun(sender, recording.tick()), image.get());
-        if (request instanceof ProduceRequest produce) {
-            return new ProduceExchange(arrival, produce);
-        } else if (request instanceof FetchRequest fetch) {
-            return new FetchExchange(arrival, fetch, positions());
-        } else if (request instanceof ListOffsetsRequest) {
-            positions().forget(sender);
-            return Exchange.NONE;
-        } else if (request instanceof OffsetCommitRequest commit) {
-            return OffsetExchanges.commit(arrival, commit, image);
-        } else if (request instanceof TxnOffsetCommitRequest commit) {
-            return OffsetExchanges.commit(arrival, commit, image);
-        } else if (request instanceof OffsetFetchRequest read) {
-            return OffsetExchanges.read(arrival, read);
-        } else if (request instanceof JoinGroupRequest join) {
-            return MemberExchanges.join(arrival, join);
-        } else if (request instanceof SyncGroupRequest sync) {
-            return MemberExchanges.sync(arrival, sync);
-        } else if (request instanceof LeaveGroupRequest leave) {
-            return MemberExchanges.leave(arrival, leave);
-        } else if (request instanceof ConsumerGroupHeartbeatRequest heartbeat) {
-            return MemberExchanges.heartbeat(arrival, heartbeat);
-        } else if (request instanceof EndTxnRequest end) {
-            return endOfTransaction(arrival, end);
-        }
-        return beginOfNewerGroup(arrival, request);
+        return switch (request) {
+            case ProduceRequest produce -> new ProduceExchange(arrival, produce);
+            case FetchRequest fetch -> new FetchExchange(arrival, fetch, positions());
+            case ListOffsetsRequest _ -> {
+                positions().forget(sender);
+                yield Exchange.NONE;
+            }
+            case OffsetCommitRequest commit -> OffsetExchanges.commit(arrival, commit, image);
+            case TxnOffsetCommitRequest commit -> OffsetExchanges.commit(arrival, commit, image);
+            case OffsetFetchRequest read -> OffsetExchanges.read(arrival, read);
+            case JoinGroupRequest join -> MemberExchanges.join(arrival, join);
+            case SyncGroupRequest sync -> MemberExchanges.sync(arrival, sync);
+            case LeaveGroupRequest leave -> MemberExchanges.leave(arrival, leave);
+            case ConsumerGroupHeartbeatRequest heartbeat -> MemberExchanges.heartbeat(arrival, heartbeat);
+            case EndTxnRequest end -> endOfTransaction(arrival, end);
+            default -> beginOfNewerGroup(arrival, request);
+        };
     }
 
     private Exchange beginOfNewerGroup(Arrival arrival, WireMessage request) {
-        if (request instanceof ShareFetchRequest fetch) {
-            return ShareExchange.of(arrival, fetch, image);
-        } else if (request instanceof ShareAcknowledgeRequest acknowledge) {
-            return ShareExchange.of(arrival, acknowledge, image);
-        } else if (request instanceof ShareGroupHeartbeatRequest heartbeat) {
-            return MemberExchanges.heartbeat(arrival, heartbeat);
-        } else if (request instanceof StreamsGroupHeartbeatRequest heartbeat) {
-            return MemberExchanges.heartbeat(
-                    arrival, heartbeat, subtopology -> inputs.apply(heartbeat.groupId(), subtopology));
-        } else if (request instanceof AlterShareGroupOffsetsRequest change) {
-            return reset(arrival, List.of(change.groupId()));
-        } else if (request instanceof DeleteShareGroupOffsetsRequest deletion) {
-            return reset(arrival, List.of(deletion.groupId()));
-        }
-        return request instanceof DeleteGroupsRequest deletion ? reset(arrival, deletion.groupsNames()) : Exchange.NONE;
+        return switch (request) {
+            case ShareFetchRequest fetch -> ShareExchange.of(arrival, fetch, image);
+            case ShareAcknowledgeRequest acknowledge -> ShareExchange.of(arrival, acknowledge, image);
+            case ShareGroupHeartbeatRequest heartbeat -> MemberExchanges.heartbeat(arrival, heartbeat);
+            case StreamsGroupHeartbeatRequest heartbeat ->
+                MemberExchanges.heartbeat(
+                        arrival, heartbeat, subtopology -> inputs.apply(heartbeat.groupId(), subtopology));
+            case AlterShareGroupOffsetsRequest change -> reset(arrival, List.of(change.groupId()));
+            case DeleteShareGroupOffsetsRequest deletion -> reset(arrival, List.of(deletion.groupId()));
+            case DeleteGroupsRequest deletion -> reset(arrival, deletion.groupsNames());
+            default -> Exchange.NONE;
+        };
     }
 
     /** A part of such a request can take effect whatever the answer says, so the history keeps no answer. */

@@ -45,33 +45,29 @@ record ZnodeRequest(OpCode op, String path, String detail, List<ZnodeRequest> st
 
     /** The package of the requests knows nothing of histories, so they have no method for this. */
     private static ZnodeRequest of(OpCode op, @Nullable ZkRequest request) {
-        if (request instanceof CreateRequest create) {
-            return single(
-                    op,
-                    create.path(),
-                    "mode=" + CreateMode.of(create.flags()) + " " + data(create.path(), create.data()));
-        } else if (request instanceof SetDataRequest set) {
-            return single(op, set.path(), data(set.path(), set.data()) + " " + condition(set.version()));
-        } else if (request instanceof DeleteRequest delete) {
-            return single(op, delete.path(), condition(delete.version()));
-        } else if (request instanceof CheckRequest check) {
-            return single(op, check.path(), condition(check.version()));
-        } else if (request instanceof SetAclRequest set) {
-            return single(op, set.path(), condition(set.version()));
-        } else if (request instanceof PathWatchRequest read) {
-            return single(op, read.path(), read.watch() ? "watch=true" : "");
-        } else if (request instanceof PathRequest plain) {
-            return single(op, plain.path(), "");
-        } else if (request instanceof AddWatchRequest watch) {
-            return single(op, watch.path(), "");
-        } else if (request instanceof WatchTypeRequest watch) {
-            return single(op, watch.path(), "");
-        } else if (request instanceof MultiRequest multi) {
-            return multi(
-                    op,
-                    multi.operations().stream().map(step -> of(step.op(), step)).toList());
-        }
-        return single(op, "", "");
+        return switch (request) {
+            case CreateRequest create ->
+                single(
+                        op,
+                        create.path(),
+                        "mode=" + CreateMode.of(create.flags()) + " " + data(create.path(), create.data()));
+            case SetDataRequest set ->
+                single(op, set.path(), data(set.path(), set.data()) + " " + condition(set.version()));
+            case DeleteRequest delete -> single(op, delete.path(), condition(delete.version()));
+            case CheckRequest check -> single(op, check.path(), condition(check.version()));
+            case SetAclRequest set -> single(op, set.path(), condition(set.version()));
+            case PathWatchRequest read -> single(op, read.path(), read.watch() ? "watch=true" : "");
+            case PathRequest plain -> single(op, plain.path(), "");
+            case AddWatchRequest watch -> single(op, watch.path(), "");
+            case WatchTypeRequest watch -> single(op, watch.path(), "");
+            case MultiRequest multi ->
+                multi(
+                        op,
+                        multi.operations().stream()
+                                .map(step -> of(step.op(), step))
+                                .toList());
+            case null, default -> single(op, "", "");
+        };
     }
 
     private static ZnodeRequest single(OpCode op, String path, String detail) {

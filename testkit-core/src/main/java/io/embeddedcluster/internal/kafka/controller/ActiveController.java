@@ -117,7 +117,7 @@ final class ActiveController {
             return;
         }
         isWriting = true;
-        plan.parents(withParents).forEach(parent -> controller.write(List.of(parent), unused -> {}));
+        plan.parents(withParents).forEach(parent -> controller.write(List.of(parent), _ -> {}));
         Batch batch = new Batch(plan, image);
         for (List<ZnodeChange> changes : combine(plan.changes(image, term.epoch(), withParents))) {
             batch.send(changes);
@@ -152,8 +152,7 @@ final class ActiveController {
                     if (read.isOk() && !hasEnded) {
                         String text = ZnodeJson.withTopicId(read.value(), TopicIds.next(host));
                         int version = read.value().version();
-                        controller.write(
-                                List.of(ZnodeChange.put(ZnodePaths.topic(topic), text, version)), unused -> {});
+                        controller.write(List.of(ZnodeChange.put(ZnodePaths.topic(topic), text, version)), _ -> {});
                     }
                 }));
     }

@@ -75,7 +75,7 @@ public final class ConfigAlterer {
     /** As in Kafka, an invalid config is reported even if the topic does not exist. */
     private static ApiError refusalOfAbsent(String topic, Function<StoredZnode, Optional<String>> edit) {
         try {
-            var unused = edit.apply(StoredZnode.ABSENT);
+            var _ = edit.apply(StoredZnode.ABSENT);
             return new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + topic + "' does not exist.");
         } catch (InvalidConfigException e) {
             return new ApiError(ErrorCode.INVALID_CONFIG, e.getMessage());
@@ -174,7 +174,7 @@ public final class ConfigAlterer {
         ClientMetricsConfig.complaint(config).ifPresent(complaint -> {
             throw new ApiException(ErrorCode.INVALID_REQUEST, complaint);
         });
-        var unused = ClientMetricsConfig.of(config);
+        var _ = ClientMetricsConfig.of(config);
     }
 
     private static Function<StoredZnode, Optional<String>> changed(

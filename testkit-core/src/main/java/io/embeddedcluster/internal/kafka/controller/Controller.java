@@ -127,7 +127,7 @@ public final class Controller implements ZnodeStore.Listener, MetadataListener {
         }
         tree.write(
                 left.get().fenced(List.of(ZnodeChange.delete(ZnodePaths.CONTROLLER, ZnodeChange.ANY_VERSION)), rules),
-                unused -> whenDone.run());
+                _ -> whenDone.run());
     }
 
     @Override

@@ -44,7 +44,7 @@ record Placement(MetadataImage image, List<BrokerRegistration> stopped) {
         List<BrokerRegistration> chosen = Stream.concat(image.brokers().values().stream(), stopped.stream())
                 .sorted(Comparator.comparing(BrokerRegistration::nodeId, eligibleFirst))
                 .limit(Math.max(eligibleCount, replicationFactor))
-                .sorted(Comparator.comparing(BrokerRegistration::nodeId))
+                .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .toList();
         SortedMap<Integer, List<Integer>> replicas =
                 ReplicaAssigner.random(chosen, random).assign(partitionCount, replicationFactor);

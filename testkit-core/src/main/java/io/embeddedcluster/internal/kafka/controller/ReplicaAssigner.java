@@ -29,8 +29,8 @@ public final class ReplicaAssigner {
     /** @param brokers the brokers, in ascending order of their node ids */
     ReplicaAssigner(Collection<BrokerRegistration> brokers, int startIndex, int firstShift) {
         SortedMap<String, Queue<BrokerRegistration>> racks = new TreeMap<>();
-        brokers.forEach(broker -> racks.computeIfAbsent(rack(broker), unused -> new ArrayDeque<>())
-                .add(broker));
+        brokers.forEach(broker ->
+                racks.computeIfAbsent(rack(broker), _ -> new ArrayDeque<>()).add(broker));
         this.brokers = alternating(racks.values());
         this.rackCount = racks.size();
         this.startIndex = startIndex;

@@ -127,12 +127,12 @@ public final class TopicAutoCreator {
 
         static Defaults of(String name, BrokerConfig config, int brokerCount) {
             SortedMap<String, String> settings = new TreeMap<>();
-            switch (name) {
+            return switch (name) {
                 case TopicName.CONSUMER_OFFSETS -> {
                     settings.put("cleanup.policy", "compact");
                     settings.put("compression.type", "producer");
                     settings.put("segment.bytes", Integer.toString(config.intValue("offsets.topic.segment.bytes")));
-                    return new Defaults(
+                    yield new Defaults(
                             config.intValue("offsets.topic.num.partitions"),
                             replicationFactor("offsets.topic.replication.factor", config, brokerCount),
                             settings);
@@ -146,7 +146,7 @@ public final class TopicAutoCreator {
                     settings.put(
                             "segment.bytes", Integer.toString(config.intValue("transaction.state.log.segment.bytes")));
                     settings.put("unclean.leader.election.enable", "false");
-                    return new Defaults(
+                    yield new Defaults(
                             config.intValue("transaction.state.log.num.partitions"),
                             replicationFactor("transaction.state.log.replication.factor", config, brokerCount),
                             settings);
@@ -162,15 +162,13 @@ public final class TopicAutoCreator {
                     settings.put(
                             "segment.bytes",
                             Integer.toString(config.intValue("share.coordinator.state.topic.segment.bytes")));
-                    return new Defaults(
+                    yield new Defaults(
                             config.intValue("share.coordinator.state.topic.num.partitions"),
                             replicationFactor("share.coordinator.state.topic.replication.factor", config, brokerCount),
                             settings);
                 }
-                default -> {
-                    return new Defaults(config.numPartitions(), config.defaultReplicationFactor(), settings);
-                }
-            }
+                default -> new Defaults(config.numPartitions(), config.defaultReplicationFactor(), settings);
+            };
         }
 
         /**

@@ -60,7 +60,7 @@ final class TopicDeletion {
                             ZnodePaths.DELETE_TOPICS, ZnodeJson.topicDeletions(deleted), ZnodeChange.ANY_VERSION);
                     list(topic, found -> delete(found, unmark, order, writer, whenDone), whenDone);
                 } else {
-                    writer.accept(List.of(unmark), unused -> whenDone.run());
+                    writer.accept(List.of(unmark), _ -> whenDone.run());
                 }
             }
         }
@@ -84,10 +84,10 @@ final class TopicDeletion {
         int from = 0;
         while (all.size() - from > CHANGES_PER_WRITE) {
             int to = Math.min(from + CHANGES_PER_WRITE, all.size() - 4);
-            writer.accept(List.copyOf(all.subList(from, to)), unused -> {});
+            writer.accept(List.copyOf(all.subList(from, to)), _ -> {});
             from = to;
         }
-        writer.accept(List.copyOf(all.subList(from, all.size())), unused -> whenDone.run());
+        writer.accept(List.copyOf(all.subList(from, all.size())), _ -> whenDone.run());
     }
 
     /** Lists the changes that delete a topic, children first. */

@@ -78,7 +78,7 @@ public final class PartitionLog implements LogView {
 
     /** Deletes all files of a partition's log. The log must not be used any more. */
     public static void delete(TopicPartition topicPartition, Disk disk) {
-        new LogFiles(topicPartition, disk, unused -> {}).deleteAll();
+        new LogFiles(topicPartition, disk, _ -> {}).deleteAll();
     }
 
     /** {@return the partition} */

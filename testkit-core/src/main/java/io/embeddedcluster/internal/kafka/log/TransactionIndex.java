@@ -33,6 +33,7 @@ public final class TransactionIndex {
     private long startOffset;
 
     /** Takes in a batch that is now in the log. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     void update(RecordBatch batch) {
         if (batch.isTransactional() && lastMarkers == NONE) {
             open = new TreeMap<>();

@@ -131,7 +131,7 @@ public final class ScramStore {
                         },
                         (stored, before) -> {
                             changes.forEach(change -> results.merge(
-                                    change.user(), stored, (own, unused) -> own.equals(ApiError.NONE) ? stored : own));
+                                    change.user(), stored, (own, _) -> own.equals(ApiError.NONE) ? stored : own));
                             results.forEach((user, result) -> {
                                 if (result.equals(ApiError.NONE)) {
                                     host.journal().record("user-credential-changed", "user=" + user);

@@ -66,8 +66,8 @@ public final class QuotaAccounts {
     }
 
     private QuotaAccount account(Key key, Quota quota) {
-        QuotaAccount account = accounts.computeIfAbsent(
-                key, unused -> new QuotaAccount(host, quota, QuotaWindow.of(quota.type(), config)));
+        QuotaAccount account =
+                accounts.computeIfAbsent(key, _ -> new QuotaAccount(host, quota, QuotaWindow.of(quota.type(), config)));
         if (accounts.size() > LIMIT) {
             accounts.remove(accounts.keySet().iterator().next());
         }

@@ -373,7 +373,7 @@ public final class LeaderReplica implements ReplicaRole {
         followers.keySet().retainAll(replicas);
         replicas.stream()
                 .filter(id -> id != nodeId)
-                .forEach(id -> followers.computeIfAbsent(id, unused -> FollowerProgress.unknown(false, nowMillis)));
+                .forEach(id -> followers.computeIfAbsent(id, _ -> FollowerProgress.unknown(false, nowMillis)));
         return raiseHighWatermark(nowMillis);
     }
 
@@ -450,7 +450,7 @@ public final class LeaderReplica implements ReplicaRole {
                 effects.add(new CompleteProduce(ticket, outcome));
             }
         }
-        return effects;
+        return List.copyOf(effects);
     }
 
     private boolean isCaughtUp(int follower, long nowMillis) {

@@ -132,7 +132,7 @@ public final class Replica {
         leader().ifPresent(leader -> effects.addAll(leader.resign()));
         role = new FollowerReplica(state.leader(), state.leaderEpoch(), log, rules, role.highWatermark());
         effects.add(new BecomeFollower(state.leader(), state.leaderEpoch()));
-        return effects;
+        return List.copyOf(effects);
     }
 
     /**

@@ -392,6 +392,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
                                 + ", but the client expects no response"));
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private ByteBuffer[] encode(R response) {
         if (!throttle.isZero() && response instanceof Throttled throttled) {
             throttled.throttleTimeMs((int) Math.min(throttle.toMillis(), Integer.MAX_VALUE));

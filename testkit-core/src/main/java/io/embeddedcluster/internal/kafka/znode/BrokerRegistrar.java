@@ -148,7 +148,7 @@ public final class BrokerRegistrar implements ZnodeStore.Listener, MetadataListe
             if (written.outcome() == ZnodeOutcome.NODE_EXISTS) {
                 all.forEach(change -> tree.get(change.path(), read -> {
                     if (read.outcome() == ZnodeOutcome.NO_NODE) {
-                        tree.write(List.of(change), unused -> {});
+                        tree.write(List.of(change), _ -> {});
                     }
                 }));
             }
@@ -176,7 +176,7 @@ public final class BrokerRegistrar implements ZnodeStore.Listener, MetadataListe
             if (owner == tree.sessionId()) {
                 registered(read.value().createdZxid());
             } else if (ownSessions.contains(owner)) {
-                tree.write(List.of(ZnodeChange.delete(path, ZnodeChange.ANY_VERSION)), unused -> {});
+                tree.write(List.of(ZnodeChange.delete(path, ZnodeChange.ANY_VERSION)), _ -> {});
                 register();
             } else {
                 recordConflict(ZnodeJson.broker(registration.nodeId(), read.value()));
@@ -228,7 +228,7 @@ public final class BrokerRegistrar implements ZnodeStore.Listener, MetadataListe
         if (registration.isShuttingDown()) {
             tree.write(
                     List.of(ZnodeChange.put(ZnodePaths.broker(registration.nodeId()), json(), ZnodeChange.ANY_VERSION)),
-                    unused -> {});
+                    _ -> {});
         }
     }
 

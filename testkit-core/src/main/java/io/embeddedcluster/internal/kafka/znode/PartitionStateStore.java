@@ -65,7 +65,7 @@ public final class PartitionStateStore implements ZnodeStore.Listener {
                 .map(topic -> TopicConfig.of(topic.config(), config.get()).elrBelow(config.get()))
                 .orElse(0);
         // A replica that leaves the ISR may join the ELR. The controller checks whether it has lost records meanwhile.
-        List<Integer> elr = known.elrWith(newIsr, elrBelow, unused -> true);
+        List<Integer> elr = known.elrWith(newIsr, elrBelow, _ -> true);
         PartitionImage wanted = known.withIsr(newIsr, elr, elrBelow).withIntactSince(known, now.brokers());
         write(new Attempt(partition, known, wanted, now.topicDeletions().version(), callback));
     }

@@ -65,7 +65,7 @@ public final class ProducerIdAllocator {
             try {
                 mine = Optional.of(znode.text())
                         .filter(text -> !text.isEmpty())
-                        .map(unused -> ZnodeJson.producerIdBlock(znode).next(nodeId))
+                        .map(_ -> ZnodeJson.producerIdBlock(znode).next(nodeId))
                         .orElseGet(() -> ProducerIdBlock.first(nodeId));
             } catch (ZnodeFormatException e) {
                 fail(); // another program has written it, and may correct it

@@ -69,13 +69,13 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
     public void connected(boolean isNewSession) {
         tree.watch(path);
         tree.sync();
-        read(unused -> {});
+        read(_ -> {});
     }
 
     @Override
     public void changed(String changedPath, boolean isDeleted) {
         if (changedPath.equals(path)) {
-            read(unused -> {});
+            read(_ -> {});
         }
     }
 

@@ -173,7 +173,7 @@ final class ZnodeSnapshot {
     }
 
     private TopicZnodes topic(String name) {
-        return topics.computeIfAbsent(name, unused -> new TopicZnodes());
+        return topics.computeIfAbsent(name, _ -> new TopicZnodes());
     }
 
     private static void putConfig(

@@ -128,12 +128,12 @@ public final class ZookeeperStore implements ZnodeStore {
 
     @Override
     public void sync() {
-        client.sync("/", unused -> {});
+        client.sync("/", _ -> {});
     }
 
     @Override
     public void watch(String path) {
-        client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, unused -> {});
+        client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, _ -> {});
     }
 
     /** A client keeps requests until the next connection. Here they must end at once with an unknown outcome. */

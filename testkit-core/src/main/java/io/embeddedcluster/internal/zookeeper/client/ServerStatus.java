@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.zookeeper.client;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
-import io.embeddedcluster.internal.host.Timers;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +59,7 @@ public record ServerStatus(String mode, long zxid) {
         void ask(Host host, ZkServerAddress server, Duration limit) {
             Stream stream = server.connect(host.network(), this);
             stream.send(ByteBuffer.wrap("srvr".getBytes(StandardCharsets.US_ASCII)));
-            Timers.Timer unused = host.timers().schedule(limit, () -> {
+            var _ = host.timers().schedule(limit, () -> {
                 if (!isAnswered) {
                     stream.reset();
                     answered();

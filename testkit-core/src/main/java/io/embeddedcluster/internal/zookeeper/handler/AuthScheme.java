@@ -73,7 +73,7 @@ enum AuthScheme {
             return null;
         }
 
-        /** As in ZooKeeper, the id is a Kerberos principal or a name without a realm. */
+        // As in ZooKeeper, the id is a Kerberos principal or a name without a realm.
         @Override
         boolean isValid(String id) {
             return !id.contains("@") || PRINCIPAL.matcher(id).matches();

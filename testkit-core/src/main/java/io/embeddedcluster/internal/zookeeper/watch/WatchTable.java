@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.zookeeper.watch;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodePath;
 import io.embeddedcluster.internal.zookeeper.wire.Acl;
 import io.embeddedcluster.internal.zookeeper.wire.WatchEvent;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -92,7 +93,7 @@ final class WatchTable {
                 watcher.process(event, acl);
             }
         }
-        return notified;
+        return Collections.unmodifiableSet(notified);
     }
 
     private List<Watcher> watchersAt(String path) {

@@ -257,7 +257,7 @@ class LogCleanerModelTest {
     private static List<Long> committedOffsets(PartitionLog log, long stableEnd) {
         ArrayDeque<AbortedTransaction> aborted =
                 new ArrayDeque<>(log.transactions().abortedBetween(0, stableEnd).stream()
-                        .sorted(Comparator.comparing(AbortedTransaction::firstOffset))
+                        .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
                         .toList());
         Set<Long> abortedProducers = new TreeSet<>();
         List<Long> committed = new ArrayList<>();

@@ -7,7 +7,6 @@ import static io.embeddedcluster.internal.kafka.log.LogFixture.appendAsLeader;
 import static io.embeddedcluster.internal.kafka.log.LogFixture.appendProduced;
 import static io.embeddedcluster.internal.kafka.log.LogFixture.assertRejected;
 import static io.embeddedcluster.internal.kafka.log.LogFixture.batch;
-import static io.embeddedcluster.internal.kafka.log.LogFixture.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,7 +98,7 @@ class PartitionLogTest {
 
         follower.appendAsFollower(bytes.slice(0, bytes.limit() - 1), 0);
 
-        assertThat(values(follower)).containsExactly("a", "b");
+        assertThat(LogFixture.values(follower)).containsExactly("a", "b");
     }
 
     @Test
@@ -133,7 +132,7 @@ class PartitionLogTest {
         follower.appendAsFollower(batch("a", "b").placedAt(0, 0).bytes(), 0);
 
         assertRejected(follower.appendAsFollower(batch("x").placedAt(1, 0).bytes(), 0), ErrorCode.OFFSET_OUT_OF_RANGE);
-        assertThat(values(follower)).containsExactly("a", "b");
+        assertThat(LogFixture.values(follower)).containsExactly("a", "b");
     }
 
     @Test
@@ -216,7 +215,7 @@ class PartitionLogTest {
         }
 
         assertThat(fixture.disk.list(ORDERS + "/0")).hasSizeGreaterThan(4);
-        assertThat(values(log)).hasSize(10);
+        assertThat(LogFixture.values(log)).hasSize(10);
         assertThat(allBytes(log)).hasSize((int) log.sizeBytes());
     }
 
@@ -310,7 +309,7 @@ class PartitionLogTest {
         PartitionLog reopened = fixture.open();
 
         assertThat(reopened.startOffset()).isEqualTo(2);
-        assertThat(values(reopened)).containsExactly("c");
+        assertThat(LogFixture.values(reopened)).containsExactly("c");
         assertThat(reopened.epochs().entries()).containsExactly(new EpochStart(3, 2));
         assertThatThrownBy(() -> reopened.raiseStartOffset(4)).isInstanceOf(IllegalArgumentException.class);
     }
@@ -377,7 +376,7 @@ class PartitionLogTest {
         PartitionLog recovered = fixture.open();
 
         assertThat(recovered.endOffset()).isBetween(1L, 9L);
-        assertThat(values(recovered))
+        assertThat(LogFixture.values(recovered))
                 .isEqualTo(List.of(
                                 "value 0", "value 1", "value 2", "value 3", "value 4", "value 5", "value 6", "value 7",
                                 "value 8", "value 9")

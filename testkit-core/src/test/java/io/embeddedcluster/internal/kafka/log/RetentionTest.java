@@ -4,7 +4,6 @@ import static io.embeddedcluster.internal.kafka.log.LogFixture.NOW;
 import static io.embeddedcluster.internal.kafka.log.LogFixture.appendAsLeader;
 import static io.embeddedcluster.internal.kafka.log.LogFixture.appendProduced;
 import static io.embeddedcluster.internal.kafka.log.LogFixture.assertRejected;
-import static io.embeddedcluster.internal.kafka.log.LogFixture.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.kafka.log.AppendResult.Appended;
@@ -69,7 +68,7 @@ class RetentionTest {
 
         assertThat(log.startOffset()).isEqualTo(2);
         assertThat(log.read(1, 1000, 3, true).error()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
-        assertThat(values(log)).containsExactly("c");
+        assertThat(LogFixture.values(log)).containsExactly("c");
         fixture.finishSyncs();
         assertThat(fixture.disk.list("orders-3/0")).containsExactly("orders-3/00000000000000000002.log");
         assertThat(log.deleteOldSegments(2, NOW + 1000, announced -> {})).isFalse();
@@ -101,7 +100,7 @@ class RetentionTest {
 
         log = fixture.open();
         assertThat(log.startOffset()).isZero();
-        assertThat(values(log)).containsExactly("a", "b");
+        assertThat(LogFixture.values(log)).containsExactly("a", "b");
     }
 
     @Test

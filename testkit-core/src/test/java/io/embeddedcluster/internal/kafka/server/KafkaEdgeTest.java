@@ -61,7 +61,7 @@ class KafkaEdgeTest {
      * @param outcome the offset or the exception that the producer gets
      * @param records the number of records in the log at the end
      */
-    private record Case(String what, Once rule, Producer producer, Outcome outcome, long records) {
+    record Case(String what, Once rule, Producer producer, Outcome outcome, long records) {
 
         @Override
         public String toString() {

@@ -15,7 +15,7 @@ record Partition(Uuid topicId, String topic, int number) implements Comparable<P
 
     private static final Comparator<Partition> ORDER = Comparator.comparing(Partition::topic)
             .thenComparing(Partition::topicId)
-            .thenComparing(Partition::number);
+            .thenComparingInt(Partition::number);
 
     TopicPartition topicPartition() {
         return new TopicPartition(topic, number);

@@ -33,7 +33,7 @@ final class SimulatedOperator implements ZkSessionListener {
 
     /** Deletes {@code /controller}. The result shows in the ensemble. */
     void deposeController() {
-        client.delete(ZnodePaths.CONTROLLER, ZnodeChange.ANY_VERSION, unused -> {});
+        client.delete(ZnodePaths.CONTROLLER, ZnodeChange.ANY_VERSION, _ -> {});
     }
 
     @Override

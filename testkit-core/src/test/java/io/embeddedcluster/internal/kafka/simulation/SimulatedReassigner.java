@@ -37,7 +37,7 @@ final class SimulatedReassigner {
         if (!known.isEmpty()) {
             Partition partition = known.get(client.random().nextInt(known.size()));
             List<Integer> left = new ArrayList<>(ALL);
-            left.remove(client.random().nextInt(left.size()));
+            left.remove(/* index */ client.random().nextInt(left.size()));
             touched.add(partition);
             assign(partition, left, "replicas taken away");
         }

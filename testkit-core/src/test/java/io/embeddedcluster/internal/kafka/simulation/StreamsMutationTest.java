@@ -25,7 +25,7 @@ class StreamsMutationTest {
     private static final String STUCK = "each task has its active and its standby member|the group settles";
 
     /** A coordinator with one broken rule, and a pattern for the message of the failure. */
-    private static class Bug extends CoordinatorRules {
+    static class Bug extends CoordinatorRules {
         private final String name;
         private final String promise;
 

@@ -446,7 +446,7 @@ final class MetadataTest {
         List<Long> ids = new ArrayList<>();
 
         IntStream.range(0, 2500)
-                .forEach(unused -> brokers.forEach(
+                .forEach(_ -> brokers.forEach(
                         broker -> broker.producerIds().nextProducerId(id -> ids.add(id.orElseThrow()))));
         loop.run(SOON);
 

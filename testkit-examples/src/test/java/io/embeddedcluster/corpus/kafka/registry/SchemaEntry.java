@@ -13,9 +13,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 @EmbeddedCluster(schemaRegistry = true, topics = @Topic(name = "orders", partitions = 1))
 abstract class SchemaEntry extends Entry {
 
-    private static final String SCHEMA = """
-            {"type": "object", "additionalProperties": false, "properties": {"name": {"type": "string"}%s}}""";
-
     /** Sends the first half of the orders with one version of the schema, and the second half with the next version. */
     static void placeOrders(Cluster cluster, KafkaProducer<String, byte[]> shop) {
         int first = register(cluster, "");
@@ -27,6 +24,8 @@ abstract class SchemaEntry extends Entry {
     }
 
     private static int register(Cluster cluster, String furtherProperties) {
-        return cluster.schemaRegistry().register("orders-value", SchemaType.JSON, SCHEMA.formatted(furtherProperties));
+        String schema = """
+                {"type": "object", "additionalProperties": false, "properties": {"name": {"type": "string"}%s}}""".formatted(furtherProperties);
+        return cluster.schemaRegistry().register("orders-value", SchemaType.JSON, schema);
     }
 }

@@ -129,7 +129,7 @@ final class EndedTest {
                 .sorted(Comparator.comparing((EndedTest test) -> turns.getOrDefault(test, 0))
                         .thenComparing(test -> test.used.hasIdleMethod()
                                 && !test.used.members().isEmpty())
-                        .thenComparing(test -> test.nanos))
+                        .thenComparingLong(test -> test.nanos))
                 .toList();
     }
 

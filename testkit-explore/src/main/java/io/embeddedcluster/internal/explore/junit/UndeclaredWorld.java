@@ -222,6 +222,7 @@ final class UndeclaredWorld implements WorldCollector, RunningClusters.Watcher, 
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public synchronized boolean keepsOpen(Engine engine) {
         return test != null
                 && world.stream()

@@ -78,7 +78,10 @@ public final class BaselineRun extends Run {
 
     private final boolean isBaseline;
     private transient @Nullable MomentCounter ofSetUp;
+
+    @SuppressWarnings("serial") // the maps of the JDK are serializable
     private Map<String, Long> staticSizes = Map.of();
+
     private String lastWait = "";
     private long lastWaitBeginNanos;
 

@@ -53,6 +53,8 @@ public final class Outcome implements Serializable {
 
     private final SeenStores stores;
     private final boolean hasCleanupFailed;
+
+    @SuppressWarnings("serial") // the lists of the JDK are serializable
     private final List<String> remarks;
 
     private Outcome(

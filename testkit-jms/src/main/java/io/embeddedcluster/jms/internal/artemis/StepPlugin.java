@@ -70,6 +70,7 @@ final class StepPlugin implements ActiveMQServerMessagePlugin, ActiveMQServerQue
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public void beforeMessageRoute(Message message, RoutingContext context, boolean direct, boolean rejectDuplicates) {
         guarded(() -> {
             Sending sending = SENDING.get();

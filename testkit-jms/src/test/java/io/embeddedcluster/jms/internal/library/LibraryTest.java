@@ -82,7 +82,7 @@ class LibraryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ARTEMIS, artemis-server, 2.57.0", "CLASSIC, activemq-broker, 6.3.3"})
+    @CsvSource({"ARTEMIS, artemis-server, 2.58.0", "CLASSIC, activemq-broker, 6.4.1"})
     void incompleteLibraryEndsTheStartWithTheMissingClass(JmsBroker broker, String artifact, String version)
             throws IOException {
         writeJar("", artifact, version);

@@ -119,7 +119,7 @@ class WireFaultsTest extends WireTestBase {
 
     private void receiveInto(Way way, Fault fault) throws Exception {
         Client client = connect(way, false);
-        Future<?> unused = inBackground(() -> {
+        var _ = inBackground(() -> {
             client.subscribe(queue);
             return client.receive();
         });

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 final class QueueBook {
 
     /** The key of an entry. An entry is its own key, because a {@code Long} for each message would need 6 % more heap. */
-    private interface Key {
+    interface Key {
         long messageId();
     }
 

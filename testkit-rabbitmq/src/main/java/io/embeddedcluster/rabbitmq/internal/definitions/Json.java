@@ -36,18 +36,18 @@ public final class Json {
 
     /** {@return the JSON of a string, a number, a boolean, a value of AMQP, or a list of such values} */
     public static JsonElement of(Object value) {
-        if (value instanceof JsonElement element) {
-            return element;
-        } else if (value instanceof FieldValue field) {
-            return ofField(field);
-        } else if (value instanceof Iterable<?> values) {
-            JsonArray array = new JsonArray();
-            values.forEach(each -> array.add(of(each)));
-            return array;
-        } else if (value instanceof Number number) {
-            return new JsonPrimitive(number);
-        }
-        return value instanceof Boolean flag ? new JsonPrimitive(flag) : ofText((String) value);
+        return switch (value) {
+            case JsonElement element -> element;
+            case FieldValue field -> ofField(field);
+            case Iterable<?> values -> {
+                JsonArray array = new JsonArray();
+                values.forEach(each -> array.add(of(each)));
+                yield array;
+            }
+            case Number number -> new JsonPrimitive(number);
+            case Boolean flag -> new JsonPrimitive(flag);
+            default -> ofText((String) value);
+        };
     }
 
     private static JsonElement ofText(String text) {
@@ -58,22 +58,20 @@ public final class Json {
     }
 
     private static JsonElement ofField(FieldValue value) {
-        if (value instanceof Table table) {
-            JsonObject object = new JsonObject();
-            table.fields().forEach((name, field) -> object.add(name, ofField(field)));
-            return object;
-        } else if (value instanceof FieldValue.Array array) {
-            return of(array.values());
-        } else if (value instanceof FieldValue.Decimal decimal) {
-            return of(BigDecimal.valueOf(Integer.toUnsignedLong(decimal.unscaled()), decimal.scale()));
-        } else if (value instanceof FieldValue.Real real && Double.isFinite(real.value())) {
-            return of(real.value());
-        } else if (value instanceof FieldValue.Flag flag) {
-            return of(flag.value());
-        }
-        return value instanceof FieldValue.Whole || value instanceof FieldValue.Timestamp
-                ? of(new BigDecimal(value.shown()))
-                : of(value.shown());
+        return switch (value) {
+            case Table table -> {
+                JsonObject object = new JsonObject();
+                table.fields().forEach((name, field) -> object.add(name, ofField(field)));
+                yield object;
+            }
+            case FieldValue.Array array -> of(array.values());
+            case FieldValue.Decimal decimal ->
+                of(BigDecimal.valueOf(Integer.toUnsignedLong(decimal.unscaled()), decimal.scale()));
+            case FieldValue.Real real when Double.isFinite(real.value()) -> of(real.value());
+            case FieldValue.Flag flag -> of(flag.value());
+            case FieldValue.Whole _, FieldValue.Timestamp _ -> of(new BigDecimal(value.shown()));
+            default -> of(value.shown());
+        };
     }
 
     /** {@return the value of AMQP for some JSON} An integer gets 64 bits, as in RabbitMQ. */

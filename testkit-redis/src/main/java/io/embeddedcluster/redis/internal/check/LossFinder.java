@@ -131,7 +131,7 @@ final class LossFinder {
                         .stream()
                         .toList());
         masters.filter(server -> server.imports(slot)).forEach(owners::add);
-        return owners;
+        return List.copyOf(owners);
     }
 
     private Loss explain(NodeName node, AcknowledgedWrite write, Branch fork) {

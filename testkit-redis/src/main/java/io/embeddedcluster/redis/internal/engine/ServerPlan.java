@@ -80,6 +80,6 @@ public record ServerPlan(
                 && users.stream().noneMatch(user -> user.name().equals(Users.DEFAULT))) {
             users.add(new User(Users.DEFAULT, List.of("off")));
         }
-        return users;
+        return List.copyOf(users);
     }
 }

@@ -41,6 +41,7 @@ public final class NativeLua {
     }
 
     /** Takes the steps of the constructor of {@link Lua51Natives}, which does nothing if its field has a path. */
+    @SuppressWarnings("restricted") // Lua is native code
     private static void loadFromCache() throws IOException, ReflectiveOperationException {
         Field field = Lua51Natives.class.getDeclaredField("loaded");
         Method bind = Lua51Natives.class.getDeclaredMethod("initBindings");

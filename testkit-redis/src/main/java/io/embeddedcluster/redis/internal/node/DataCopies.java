@@ -100,7 +100,7 @@ final class DataCopies implements ReplicatedData {
     void start() {
         file.start(this::load, replication::confirmed);
         Optional<ByteBuffer> saved =
-                snapshots.read().filter(unused -> !setup.settings().isOn("appendonly"));
+                snapshots.read().filter(_ -> !setup.settings().isOn("appendonly"));
         saved.flatMap(this::loadAll).ifPresent(damage -> {
             throw setup.exit().apply("the snapshot is damaged: " + damage);
         });

@@ -51,20 +51,17 @@ final class KeyValues {
 
     /** The package of the values knows nothing of explorations, so they have no method for this. */
     private static Stream<String> texts(Value value) {
-        if (value instanceof StringValue string) {
-            return Stream.of(text(HyperLogLog.withoutEstimate(string.bytes())));
-        } else if (value instanceof ListValue list) {
-            return list.stream().map(KeyValues::text);
-        } else if (value instanceof SetValue set) {
-            return set.members().stream().map(KeyValues::text);
-        } else if (value instanceof SortedSetValue sorted) {
-            return sorted.members().stream().map(scored -> text(scored.member()));
-        } else if (value instanceof HashValue hash) {
-            return lastingFields(hash).map(field -> Secrets.field(text(field), text(hash.value(field))));
-        } else if (value instanceof StreamValue stream) {
-            return stream.range(StreamId.MIN, StreamId.MAX).stream().map(entry -> pairs(entry.fields()));
-        }
-        return Stream.of(value.typeName());
+        return switch (value) {
+            case StringValue string -> Stream.of(text(HyperLogLog.withoutEstimate(string.bytes())));
+            case ListValue list -> list.stream().map(KeyValues::text);
+            case SetValue set -> set.members().stream().map(KeyValues::text);
+            case SortedSetValue sorted -> sorted.members().stream().map(scored -> text(scored.member()));
+            case HashValue hash ->
+                lastingFields(hash).map(field -> Secrets.field(text(field), text(hash.value(field))));
+            case StreamValue stream ->
+                stream.range(StreamId.MIN, StreamId.MAX).stream().map(entry -> pairs(entry.fields()));
+            default -> Stream.of(value.typeName());
+        };
     }
 
     /** Sorts the fields, because clients take them from maps whose order differs between JVMs. */

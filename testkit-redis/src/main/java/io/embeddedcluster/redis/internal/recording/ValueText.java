@@ -40,32 +40,20 @@ final class ValueText {
 
     /** The package of the replies knows nothing of histories, so they have no method for this. */
     private void add(Reply reply) {
-        if (reply instanceof Reply.Bulk bulk) {
-            add(bulk.bytes());
-        } else if (reply instanceof Reply.Status status) {
-            text.append(Excerpt.of(status.text()));
-        } else if (reply instanceof Reply.Failure failure) {
-            add(Bytes.of(failure.text()));
-        } else if (reply instanceof Reply.Verbatim verbatim) {
-            add(Bytes.of(verbatim.text()));
-        } else if (reply instanceof Reply.Whole whole) {
-            text.append(whole.number());
-        } else if (reply instanceof Reply.Real real) {
-            text.append(Numbers.text(real.number()));
-        } else if (reply instanceof Reply.Decimal decimal) {
-            text.append(Excerpt.of(decimal.text()));
-        } else if (reply instanceof Reply.OnlyThird typed) {
-            add(typed.second());
-        } else if (reply instanceof Reply.Many many) {
-            addAll(many.elements(), this::add);
-        } else if (reply instanceof Reply.Sequence sequence) {
-            addAll(sequence.replies(), this::add);
-        } else if (reply instanceof Reply.ByKey byKey) {
-            addAll(byKey.flat(), this::add);
-        } else if (reply instanceof Reply.Pairs pairs) {
-            addAll(pairs.flat(), this::add);
-        } else {
-            text.append("null");
+        switch (reply) {
+            case Reply.Bulk bulk -> add(bulk.bytes());
+            case Reply.Status status -> text.append(Excerpt.of(status.text()));
+            case Reply.Failure failure -> add(Bytes.of(failure.text()));
+            case Reply.Verbatim verbatim -> add(Bytes.of(verbatim.text()));
+            case Reply.Whole whole -> text.append(whole.number());
+            case Reply.Real real -> text.append(Numbers.text(real.number()));
+            case Reply.Decimal decimal -> text.append(Excerpt.of(decimal.text()));
+            case Reply.OnlyThird typed -> add(typed.second());
+            case Reply.Many many -> addAll(many.elements(), this::add);
+            case Reply.Sequence sequence -> addAll(sequence.replies(), this::add);
+            case Reply.ByKey byKey -> addAll(byKey.flat(), this::add);
+            case Reply.Pairs pairs -> addAll(pairs.flat(), this::add);
+            default -> text.append("null");
         }
     }
 

@@ -136,7 +136,7 @@ final class SentinelSimulation {
                             new RedisRecording(() -> 0),
                             List.of(),
                             true,
-                            Optional.of(seat).filter(unused -> index >= SERVER_COUNT)));
+                            Optional.of(seat).filter(_ -> index >= SERVER_COUNT)));
             node.start();
             running.put(name, node);
         });

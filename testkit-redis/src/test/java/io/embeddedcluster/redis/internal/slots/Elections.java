@@ -36,8 +36,8 @@ final class Elections {
      */
     void won(NodeName winner, long epoch, BitSet slots) {
         count++;
-        Map<NodeName, BitSet> ofEpoch = winners.computeIfAbsent(epoch, unused -> new TreeMap<>());
-        ofEpoch.computeIfAbsent(winner, unused -> new BitSet()).or(slots);
+        Map<NodeName, BitSet> ofEpoch = winners.computeIfAbsent(epoch, _ -> new TreeMap<>());
+        ofEpoch.computeIfAbsent(winner, _ -> new BitSet()).or(slots);
         if (ofEpoch.entrySet().stream()
                 .anyMatch(other ->
                         !other.getKey().equals(winner) && other.getValue().intersects(slots))) {

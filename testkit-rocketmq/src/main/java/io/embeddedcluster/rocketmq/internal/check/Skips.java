@@ -86,7 +86,7 @@ final class Skips {
                 skip(pull, brokerGroup, stored, !takers.isEmpty()).ifPresent(skips::add);
             }
         });
-        return skips;
+        return List.copyOf(skips);
     }
 
     private Optional<Progress> progress(String group, String brokerGroup, QueueName queue) {

@@ -88,6 +88,6 @@ record SendRequest(Message message, boolean isBatch, String patternTopic, int ne
             throw new RequestException(
                     ResponseCode.SYSTEM_ERROR, "message " + (messages.size() + 1) + " of the batch is malformed");
         }
-        return messages;
+        return List.copyOf(messages);
     }
 }

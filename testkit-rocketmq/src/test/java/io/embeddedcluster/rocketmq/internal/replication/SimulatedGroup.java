@@ -198,7 +198,7 @@ final class SimulatedGroup {
         layout.brokers().stream()
                 .filter(name -> !log(name).equals(log(master())))
                 .forEach(name -> problems.add("diverged: " + name));
-        return problems;
+        return List.copyOf(problems);
     }
 
     Set<String> lost(Set<String> keys) {

@@ -316,6 +316,7 @@ public final class NodeSlot<P extends NodeProgram> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void endInOrder(P ending) {
         synchronized (transitions) {
             boolean hasEnded = onLoop("end " + name(), () -> {

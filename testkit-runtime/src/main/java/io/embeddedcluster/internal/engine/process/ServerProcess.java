@@ -72,6 +72,7 @@ public final class ServerProcess {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void ended(Process dead) {
         if (process == dead) {
             forget();

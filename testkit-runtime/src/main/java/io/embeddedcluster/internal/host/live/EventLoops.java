@@ -2,7 +2,9 @@ package io.embeddedcluster.internal.host.live;
 
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.netty.channel.EventLoop;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.UncheckedIOException;
@@ -40,7 +42,7 @@ final class EventLoops {
 
     private static @Nullable EventLoops shared;
 
-    private final NioEventLoopGroup group;
+    private final EventLoopGroup group;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private int userCount = 1;
 
@@ -52,11 +54,12 @@ final class EventLoops {
                 return new FastThreadLocalThread(threadGroup, task, name, STACK_BYTES);
             }
         };
-        group = new NioEventLoopGroup(count, task -> {
+        ThreadFactory noting = task -> {
             Thread thread = factory.newThread(task);
             threads.add(thread);
             return thread;
-        });
+        };
+        group = new MultiThreadIoEventLoopGroup(count, noting, NioIoHandler.newFactory());
     }
 
     /** Loads the classes of a loop. Does nothing if too few file descriptors are free, which the next loop reports. */
@@ -124,7 +127,7 @@ final class EventLoops {
     /** Runs the task on the loop after the delay. Forgets the task if the loops end earlier. */
     void executeAfter(EventLoop loop, Duration delay, Runnable task) {
         try {
-            var unused = loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException ended) {
             // The loops have ended, so there is nothing left to do.
         }

@@ -189,8 +189,7 @@ public final class HttpEndpoint implements AutoCloseable {
     /** The interrupt at the deadline closes the connection. */
     private void read(Runnable request) {
         Future<?> reading = readers.submit(request);
-        Future<?> unused =
-                deadlines.schedule(() -> reading.cancel(true), REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        var _ = deadlines.schedule(() -> reading.cancel(true), REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private Response answer(HttpExchange exchange) throws IOException {

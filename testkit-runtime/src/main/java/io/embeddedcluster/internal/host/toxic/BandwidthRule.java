@@ -54,7 +54,7 @@ final class BandwidthRule extends ToxicRule<Toxic.Bandwidth> {
             int size = Math.min(most, bytes.remaining());
             pieces.add(new DelayedPacket(cutOff(packet, bytes, size), limiter.reserve(now, nanosFor(size))));
         }
-        return pieces;
+        return List.copyOf(pieces);
     }
 
     private int pieceBytes() {

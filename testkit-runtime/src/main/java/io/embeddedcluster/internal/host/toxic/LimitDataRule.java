@@ -37,7 +37,7 @@ final class LimitDataRule extends ToxicRule<Toxic.LimitData> {
         }
         packet.with(bytes).discard();
         last.add(new DelayedPacket(new Close(packet, toString())));
-        return last;
+        return List.copyOf(last);
     }
 
     /** Closes a connection after all earlier data is delivered. */

@@ -41,7 +41,7 @@ final class SlicerRule extends ToxicRule<Toxic.Slicer> {
             return List.of(new DelayedPacket(packet, limiter.reserve(now, 0)));
         }
         fired();
-        return slices;
+        return List.copyOf(slices);
     }
 
     private int draw() {

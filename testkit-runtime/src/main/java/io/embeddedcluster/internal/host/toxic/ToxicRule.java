@@ -40,32 +40,20 @@ abstract class ToxicRule<T extends Toxic> extends LinkRule {
     }
 
     private static ToxicRule<?> of(Toxic toxic, RuleContext context) {
-        if (toxic instanceof Toxic.Cut cut) {
-            return new CutRule(cut, context);
-        } else if (toxic instanceof Toxic.Latency latency) {
-            return new LatencyRule(latency, context);
-        } else if (toxic instanceof Toxic.Bandwidth bandwidth) {
-            return new BandwidthRule(bandwidth, context);
-        } else if (toxic instanceof Toxic.Slicer slicer) {
-            return new SlicerRule(slicer, context);
-        } else if (toxic instanceof Toxic.Loss loss) {
-            return new LossRule(loss, context);
-        } else if (toxic instanceof Toxic.Duplication duplication) {
-            return new DuplicationRule(duplication, context);
-        } else if (toxic instanceof Toxic.Corruption corruption) {
-            return new CorruptionRule(corruption, context);
-        } else if (toxic instanceof Toxic.BlackHole blackHole) {
-            return new BlackHoleRule(blackHole, context);
-        } else if (toxic instanceof Toxic.SlowClose slowClose) {
-            return new SlowCloseRule(slowClose, context);
-        } else if (toxic instanceof Toxic.ResetPeer resetPeer) {
-            return new ResetPeerRule(resetPeer, context);
-        } else if (toxic instanceof Toxic.LimitData limitData) {
-            return new LimitDataRule(limitData, context);
-        } else if (toxic instanceof Toxic.LimitTime limitTime) {
-            return new LimitTimeRule(limitTime, context);
-        }
-        throw new IllegalArgumentException("there is no rule for " + toxic);
+        return switch (toxic) {
+            case Toxic.Cut cut -> new CutRule(cut, context);
+            case Toxic.Latency latency -> new LatencyRule(latency, context);
+            case Toxic.Bandwidth bandwidth -> new BandwidthRule(bandwidth, context);
+            case Toxic.Slicer slicer -> new SlicerRule(slicer, context);
+            case Toxic.Loss loss -> new LossRule(loss, context);
+            case Toxic.Duplication duplication -> new DuplicationRule(duplication, context);
+            case Toxic.Corruption corruption -> new CorruptionRule(corruption, context);
+            case Toxic.BlackHole blackHole -> new BlackHoleRule(blackHole, context);
+            case Toxic.SlowClose slowClose -> new SlowCloseRule(slowClose, context);
+            case Toxic.ResetPeer resetPeer -> new ResetPeerRule(resetPeer, context);
+            case Toxic.LimitData limitData -> new LimitDataRule(limitData, context);
+            case Toxic.LimitTime limitTime -> new LimitTimeRule(limitTime, context);
+        };
     }
 
     final void change(Toxic other, double ofConnections) {

@@ -52,7 +52,7 @@ record HeldBeans(ApplicationBeans beans) {
                         .forEach(names::add);
             }
         }
-        return names;
+        return List.copyOf(names);
     }
 
     private Stream<Class<?>> types() {

@@ -44,6 +44,7 @@ record Replacement(TestContext test, ApplicationBeans first) {
                         .forEach(bean -> first.factory().destroyBean(name, bean)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private ApplicationBeans startSuccessor() {
         ApplicationBeans second = Replica.load(test, new ReplicaCustomizer(first, "", beans -> {}));
         first.context().addApplicationListener(event -> {

@@ -100,6 +100,7 @@ final class WorldCustomizer implements ContextCustomizer {
             implements ApplicationListener<ContextClosedEvent> {
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // only the same object counts
         public void onApplicationEvent(ContextClosedEvent closing) {
             if (closing.getApplicationContext() == context) {
                 ClusterBeans.world(context)

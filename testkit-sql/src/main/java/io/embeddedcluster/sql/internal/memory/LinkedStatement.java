@@ -63,15 +63,13 @@ final class LinkedStatement extends Wrapper<Statement> {
     }
 
     private long rowCount(@Nullable Object result) throws SQLException {
-        if (result instanceof ResultSet rows) {
-            return rows.isBeforeFirst() ? Session.SOME_ROWS : 0;
-        } else if (result instanceof Boolean hasRows) {
-            return hasRows ? rowCount(target.getResultSet()) : target.getUpdateCount();
-        } else if (result instanceof int[] counts) {
-            return IntStream.of(counts).sum();
-        } else if (result instanceof long[] counts) {
-            return LongStream.of(counts).sum();
-        }
-        return result instanceof Number count ? count.longValue() : 0;
+        return switch (result) {
+            case ResultSet rows -> rows.isBeforeFirst() ? Session.SOME_ROWS : 0;
+            case Boolean hasRows -> hasRows ? rowCount(target.getResultSet()) : target.getUpdateCount();
+            case int[] counts -> IntStream.of(counts).sum();
+            case long[] counts -> LongStream.of(counts).sum();
+            case Number count -> count.longValue();
+            case null, default -> 0;
+        };
     }
 }

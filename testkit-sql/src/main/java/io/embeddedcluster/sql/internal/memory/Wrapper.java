@@ -21,6 +21,7 @@ abstract class Wrapper<T> implements InvocationHandler {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     public final @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws SQLException {
         Object[] arguments = given == null ? new Object[0] : given;
         return switch (method.getName()) {

@@ -33,7 +33,7 @@ final class Allocation implements Measurement {
         long[] ids = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread != Thread.currentThread())
                 .filter(thread -> !thread.getName().startsWith(CLIENT_THREAD))
-                .mapToLong(Thread::getId)
+                .mapToLong(Thread::threadId)
                 .toArray();
         long sum = 0;
         for (long bytes : threads.getThreadAllocatedBytes(ids)) {

@@ -36,7 +36,7 @@ final class Floor implements Measurement {
         FirstUse firstUse = firstUses(peer).get(useIndex);
         Servers warm = firstUse.start(peer);
         for (int count = 0; count < WARM_UP_COUNT; count++) {
-            firstUse.use(peer, warm, new Figures(unused -> {}));
+            firstUse.use(peer, warm, new Figures(_ -> {}));
         }
         for (int count = 0; count < JVM_COUNT; count++) {
             Figure floor = inNewJvm(peer.name(), Integer.toString(useIndex), warm.addresses());

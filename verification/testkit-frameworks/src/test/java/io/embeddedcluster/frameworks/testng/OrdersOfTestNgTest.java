@@ -1,6 +1,6 @@
 package io.embeddedcluster.frameworks.testng;
 
-import static org.testng.Assert.assertEquals;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -34,6 +34,6 @@ public class OrdersOfTestNgTest {
             shop.send(new ProducerRecord<>("orders", "a coat")).get();
         }
 
-        assertEquals(cluster.records("orders").size(), 1);
+        assertThat(cluster.records("orders")).hasSize(1);
     }
 }

@@ -130,7 +130,7 @@ class MissingRightsParityTest {
                     if (!actual.equals(expected)) {
                         differences
                                 .computeIfAbsent(
-                                        "\nreal: " + expected + "\nours: " + actual + "\n", unused -> new ArrayList<>())
+                                        "\nreal: " + expected + "\nours: " + actual + "\n", _ -> new ArrayList<>())
                                 .add(user + " v" + version);
                     }
                 }

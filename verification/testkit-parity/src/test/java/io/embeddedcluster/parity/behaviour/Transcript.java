@@ -35,6 +35,7 @@ final class Transcript {
     }
 
     /** Records that a watcher got an event. All watchers that get the same event share a line. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     synchronized void addEvent(String client, Object event, String text, String watcher) {
         List<Line> own = linesOf(client);
         Line line = own.stream().filter(each -> each.event == event).findFirst().orElseGet(() -> {

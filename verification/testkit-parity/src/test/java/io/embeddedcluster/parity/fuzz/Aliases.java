@@ -20,7 +20,7 @@ final class Aliases {
         if (value == null || isNone) {
             return value;
         }
-        return aliases.computeIfAbsent(Map.entry(kind, value), unused -> {
+        return aliases.computeIfAbsent(Map.entry(kind, value), _ -> {
             Alias alias = new Alias(kind, counts.merge(kind, 1, Integer::sum));
             values.put(alias, value);
             return alias;

@@ -18,7 +18,7 @@ final class Findings {
         exchanges++;
         exchange.differences().stream()
                 .findFirst()
-                .ifPresent(first -> kinds.computeIfAbsent(kind(exchange, first), unused -> new ArrayList<>())
+                .ifPresent(first -> kinds.computeIfAbsent(kind(exchange, first), _ -> new ArrayList<>())
                         .add(exchange));
     }
 

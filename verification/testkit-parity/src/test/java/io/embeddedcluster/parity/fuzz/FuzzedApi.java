@@ -81,6 +81,7 @@ class FuzzedApi {
         return draws.containsKey(path);
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     final Object draw(String path, Type type, Scene scene) {
         Draw draw = draws.get(path);
         if (draw == null && type.isArray()) {

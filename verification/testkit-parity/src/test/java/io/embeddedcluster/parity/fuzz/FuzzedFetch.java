@@ -126,7 +126,7 @@ final class FuzzedFetch extends FuzzedApi {
         Map<Object, List<Map<String, Object>>> partitions = new TreeMap<>(Comparator.comparing(Object::toString));
         for (Map<String, Object> topic : each(answer, "responses")) {
             Object name = topic.containsKey("topic") ? topic.get("topic") : topic.get("topic_id");
-            partitions.computeIfAbsent(name, unused -> new ArrayList<>()).addAll(each(topic, "partitions"));
+            partitions.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(each(topic, "partitions"));
         }
         partitions.values().forEach(each -> each.sort(Comparator.comparing(Object::toString)));
         answer.put("responses", partitions);

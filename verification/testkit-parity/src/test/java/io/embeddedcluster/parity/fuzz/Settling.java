@@ -177,15 +177,14 @@ final class Settling {
                     .forEach(topic -> FuzzedApi.each(topic, "partitions")
                             .forEach(each -> offsets.computeIfAbsent(
                                             topic.get("topic") + "-" + each.get("partition_index"),
-                                            unused -> new HashSet<>())
+                                            _ -> new HashSet<>())
                                     .add(each.get("high_watermark"))));
             Map<String, Object> ends =
                     server.ask(broker, new FuzzedListOffsets(), 2, FuzzedListOffsets.ofPlaced(broker, world));
             FuzzedApi.each(ends, "topics")
                     .forEach(topic -> FuzzedApi.each(topic, "partitions")
                             .forEach(each -> offsets.computeIfAbsent(
-                                            topic.get("name") + "-" + each.get("partition_index"),
-                                            unused -> new HashSet<>())
+                                            topic.get("name") + "-" + each.get("partition_index"), _ -> new HashSet<>())
                                     .add(each.get("offset"))));
         }
         return offsets;

@@ -133,13 +133,13 @@ final class World {
 
     /** {@return the open fetch sessions with this broker, each with its next epoch} */
     Map<Alias, Integer> sessions(int broker) {
-        return sessions.computeIfAbsent(broker, unused -> new LinkedHashMap<>());
+        return sessions.computeIfAbsent(broker, _ -> new LinkedHashMap<>());
     }
 
     /** {@return the share session of a member with a broker} */
     ShareDeliveryApis.Session shareSession(int broker, Object group, Object member) {
         return shareSessions.computeIfAbsent(
-                Arrays.asList(broker, group, member), unused -> new ShareDeliveryApis.Session());
+                Arrays.asList(broker, group, member), _ -> new ShareDeliveryApis.Session());
     }
 
     /** {@return the member of each group} */

@@ -78,7 +78,7 @@ class SecuredClientsTest {
     @ParameterizedTest
     @MethodSource("io.embeddedcluster.parity.kafka.ClientVersionsTest#versions")
     void theApplicationNeedsOnlyTheClientProperties(String version) throws Exception {
-        boolean canLogIn = Runtime.version().feature() < 24 || version.compareTo("3.9") > 0;
+        boolean canLogIn = version.compareTo("3.9") > 0;
         List<String> files = new ArrayList<>();
         List<String> expected = new ArrayList<>(List.of(version));
         for (Map.Entry<String, Setup> each : SETUPS.entrySet()) {
@@ -92,7 +92,7 @@ class SecuredClientsTest {
         }
 
         assertThat(run(version, files).lines()).containsExactlyElementsOf(expected);
-        assumeTrue(canLogIn, "Kafka's client before 3.9 uses a method that Java 24 no longer has");
+        assumeTrue(canLogIn, "Kafka's client before 3.9 uses a method that Java no longer has");
     }
 
     private static String file(Properties properties, String topic) throws IOException {

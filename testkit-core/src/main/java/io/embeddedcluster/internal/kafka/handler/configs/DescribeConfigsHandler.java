@@ -71,10 +71,10 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
         if (refusal != ErrorCode.NONE) {
             return refuse(resource, refusal, null);
         }
-        switch (resource.resourceType()) {
+        return switch (resource.resourceType()) {
             case ResourceType.TOPIC -> {
                 Optional<TopicImage> topic = image.get().topic(name);
-                return topic.isEmpty()
+                yield topic.isEmpty()
                         ? refuse(resource, TopicName.errorIfMissing(name), null)
                         : shown(
                                 resource,
@@ -84,10 +84,10 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
             }
             case ResourceType.BROKER -> {
                 if (name.isEmpty()) {
-                    return shown(resource, config.get().entriesForAllBrokers(), request);
+                    yield shown(resource, config.get().entriesForAllBrokers(), request);
                 }
                 int nodeId = broker.nodeId();
-                return name.equals(Integer.toString(nodeId))
+                yield name.equals(Integer.toString(nodeId))
                         ? shown(
                                 resource,
                                 ListenerConfigs.addTo(config.get().entries(), broker.host(), broker.ports()),
@@ -97,27 +97,24 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
                                 ErrorCode.INVALID_REQUEST,
                                 "Unexpected broker id, expected " + nodeId + " or empty string, but received " + name);
             }
-            case ResourceType.GROUP -> {
-                return name.isEmpty()
+            case ResourceType.GROUP ->
+                name.isEmpty()
                         ? refuse(resource, ErrorCode.INVALID_REQUEST, "Group name must not be empty")
                         : shown(
                                 resource,
                                 GroupConfig.entries(image.get().configs().group(name), config.get()),
                                 request);
-            }
             case ResourceType.CLIENT_METRICS -> {
                 SortedMap<String, String> set = image.get().configs().clientMetrics(name);
-                return name.isEmpty()
+                yield name.isEmpty()
                         ? refuse(
                                 resource,
                                 ErrorCode.INVALID_REQUEST,
                                 "Client metrics subscription name must not be empty")
                         : shown(resource, ClientMetricsConfig.entries(set), request);
             }
-            default -> {
-                return refuse(resource, ErrorCode.INVALID_REQUEST, ResourceType.refusal(resource.resourceType()));
-            }
-        }
+            default -> refuse(resource, ErrorCode.INVALID_REQUEST, ResourceType.refusal(resource.resourceType()));
+        };
     }
 
     private static DescribeConfigsResult shown(

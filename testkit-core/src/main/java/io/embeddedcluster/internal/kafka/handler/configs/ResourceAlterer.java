@@ -67,7 +67,7 @@ record ResourceAlterer(int nodeId, ConfigAlterer alterer) {
     /** Refuses an impossible operation on a config, before the name of the resource is checked. */
     private static Optional<ApiError> refusalOfOperations(ResourceChange change) {
         try {
-            var unused = change.change().apply(new TreeMap<>());
+            var _ = change.change().apply(new TreeMap<>());
             return Optional.empty();
         } catch (InvalidConfigException e) {
             return Optional.of(new ApiError(ErrorCode.INVALID_CONFIG, e.getMessage()));

@@ -43,6 +43,7 @@ final class NamedPartitions {
         return topic(name, topicId).filter(topic -> topic.partition(partition).isPresent() && mayRead(topic.name()));
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private boolean mayRead(String topic) {
         return rights == Rights.ALL || readable.computeIfAbsent(topic, name -> !rights.refuses(READ, TOPIC, name));
     }

@@ -172,6 +172,7 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
     }
 
     /** Returns whether the sender lacks the right to fetch a partition. An unknown topic id has its own error. */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private boolean isRefused(Rights rights, FetchParams params, FetchKey key, boolean usesTopicIds) {
         if (rights == Rights.ALL) {
             return false;

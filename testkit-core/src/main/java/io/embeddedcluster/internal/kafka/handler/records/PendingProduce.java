@@ -234,7 +234,7 @@ final class PendingProduce {
 
     /** Returns the answer for a partition, the same each time if the request names the partition several times. */
     PartitionProduceResponse answer(TopicProduceData topic, PartitionProduceData partition) {
-        return answers.computeIfAbsent(new Named(named(topic), partition.index()), unused -> {
+        return answers.computeIfAbsent(new Named(named(topic), partition.index()), _ -> {
             PartitionProduceResponse answer = new PartitionProduceResponse().index(partition.index());
             answersOf(topic).partitionResponses().add(answer);
             return answer;
@@ -242,7 +242,7 @@ final class PendingProduce {
     }
 
     private TopicProduceResponse answersOf(TopicProduceData topic) {
-        return topics.computeIfAbsent(named(topic), unused -> {
+        return topics.computeIfAbsent(named(topic), _ -> {
             TopicProduceResponse added =
                     new TopicProduceResponse().name(topic.name()).topicId(topic.topicId());
             response.responses().add(added);

@@ -173,7 +173,7 @@ public final class ProduceHandler extends RequestHandler<ProduceRequest, Produce
                 if (answered.add(named + "-" + partition.index())) {
                     topics.computeIfAbsent(
                                     named,
-                                    unused -> new ProduceResponse.TopicProduceResponse()
+                                    _ -> new ProduceResponse.TopicProduceResponse()
                                             .name(topic.name())
                                             .topicId(topic.topicId()))
                             .partitionResponses()

@@ -59,7 +59,7 @@ public final class DeleteTopicsHandler extends RequestHandler<DeleteTopicsReques
         for (TopicReference topic : named) {
             // A topic that is named twice is refused for this reason, whatever the rights are.
             refusal(topic, request.rights())
-                    .filter(unused -> Collections.frequency(named, topic) == 1)
+                    .filter(_ -> Collections.frequency(named, topic) == 1)
                     .ifPresentOrElse(refused::add, () -> allowed.add(topic));
         }
         topicAdmin.deleteTopics(

@@ -34,8 +34,8 @@ public final class Leftovers {
         for (long id : threads.getAllThreadIds()) {
             cpuNanos.put(id, threads.getThreadCpuTime(id));
         }
-        cpuNanos.remove(Thread.currentThread().getId());
-        SkippedTime.timekeeper().map(Thread::getId).ifPresent(cpuNanos::remove);
+        cpuNanos.remove(Thread.currentThread().threadId());
+        SkippedTime.timekeeper().map(Thread::threadId).ifPresent(cpuNanos::remove);
         return cpuNanos.size() > MOST_THREADS
                 || cpuNanos.entrySet().stream()
                         .anyMatch(

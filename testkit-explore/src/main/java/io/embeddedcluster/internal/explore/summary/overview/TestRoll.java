@@ -110,7 +110,7 @@ public final class TestRoll {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** The compiler could not read the tests in such a folder either. */
+            // The compiler could not read the tests in such a folder either.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
                 return FileVisitResult.CONTINUE;

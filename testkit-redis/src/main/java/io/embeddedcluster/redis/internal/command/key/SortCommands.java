@@ -102,14 +102,13 @@ public final class SortCommands {
     }
 
     private static List<Bytes> elements(Value value) {
-        if (value instanceof ListValue list) {
-            return list;
-        } else if (value instanceof SetValue set) {
-            return set.members();
-        } else if (value instanceof SortedSetValue sorted) {
-            return sorted.members().stream().map(ScoredMember::member).toList();
-        }
-        throw CommandException.wrongType();
+        return switch (value) {
+            case ListValue list -> list;
+            case SetValue set -> set.members();
+            case SortedSetValue sorted ->
+                sorted.members().stream().map(ScoredMember::member).toList();
+            default -> throw CommandException.wrongType();
+        };
     }
 
     private static void sort(Call call, SortOptions options, List<Bytes> elements) {

@@ -194,6 +194,7 @@ final class LuaState implements AutoCloseable {
         return value;
     }
 
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     private void push(Object value) {
         lua.checkStack(4);
         if (value instanceof Bytes text) {

@@ -52,16 +52,16 @@ final class LuaValues {
         if (level > MOST_LEVELS) {
             return Reply.error("ERR reached lua stack limit");
         }
-        if (value instanceof Bytes text) {
-            return Reply.of(text);
-        } else if (value instanceof Double number) {
-            return Reply.of(Values.whole(number));
-        } else if (value instanceof Boolean truth) {
-            return version == 3
-                    ? new Reply.OnlyThird('#', truth ? "t" : "f", Reply.of(truth))
-                    : truth ? Reply.of(1) : Reply.NULL;
-        }
-        return value instanceof LuaTable table ? reply(table, version, level) : Reply.NULL;
+        return switch (value) {
+            case Bytes text -> Reply.of(text);
+            case Double number -> Reply.of(Values.whole(number));
+            case Boolean truth ->
+                version == 3
+                        ? new Reply.OnlyThird('#', truth ? "t" : "f", Reply.of(truth))
+                        : truth ? Reply.of(1) : Reply.NULL;
+            case LuaTable table -> reply(table, version, level);
+            default -> Reply.NULL;
+        };
     }
 
     private static Reply reply(LuaTable table, int version, int level) {

@@ -17,17 +17,15 @@ final class MessagePackWriter {
     }
 
     void write(Object value, int level) {
-        if (value instanceof Bytes text) {
-            writeLength(text.length(), 0xa0, 32, 0xd9, 1);
-            written.writeBytes(text.toArray());
-        } else if (value instanceof Double number) {
-            writeNumber(number);
-        } else if (value instanceof Boolean truth) {
-            written.write(truth ? 0xc3 : 0xc2);
-        } else if (value instanceof LuaTable table && level < MOST_LEVELS) {
-            writeTable(table, level + 1);
-        } else {
-            written.write(0xc0);
+        switch (value) {
+            case Bytes text -> {
+                writeLength(text.length(), 0xa0, 32, 0xd9, 1);
+                written.writeBytes(text.toArray());
+            }
+            case Double number -> writeNumber(number);
+            case Boolean truth -> written.write(truth ? 0xc3 : 0xc2);
+            case LuaTable table when level < MOST_LEVELS -> writeTable(table, level + 1);
+            default -> written.write(0xc0);
         }
     }
 

@@ -17,19 +17,16 @@ final class Values {
     private Values() {}
 
     /** {@return the name of the value's type} */
+    @SuppressWarnings("ReferenceEquality") // only the same object counts
     static String type(Object value) {
-        if (value == NIL) {
-            return "nil";
-        } else if (value instanceof Boolean) {
-            return "boolean";
-        } else if (value instanceof Double) {
-            return "number";
-        } else if (value instanceof Bytes) {
-            return "string";
-        } else if (value instanceof LuaTable) {
-            return "table";
-        }
-        return value == JsonLibrary.NULL ? "userdata" : value.toString().toLowerCase(Locale.ROOT);
+        return switch (value) {
+            case NIL -> "nil";
+            case Boolean _ -> "boolean";
+            case Double _ -> "number";
+            case Bytes _ -> "string";
+            case LuaTable _ -> "table";
+            default -> value == JsonLibrary.NULL ? "userdata" : value.toString().toLowerCase(Locale.ROOT);
+        };
     }
 
     /** {@return the number that a value is, or that its text stands for} */

@@ -162,7 +162,7 @@ public final class ClusterCommands {
     }
 
     private Reply slots() {
-        Map<SlotRange, KnownNode> owners = new TreeMap<>(Comparator.comparing(SlotRange::from));
+        Map<SlotRange, KnownNode> owners = new TreeMap<>(Comparator.comparingInt(SlotRange::from));
         table().all().forEach(node -> node.ranges().forEach(range -> owners.put(range, node)));
         List<Reply> reply = new ArrayList<>();
         owners.forEach((range, master) -> {

@@ -117,7 +117,7 @@ public final class CommandCommands {
                 Reply.of(spec.name()),
                 Reply.of(spec.arity()),
                 Reply.set(spec.flags().stream()
-                        .sorted(Comparator.comparing(FLAGS::indexOf))
+                        .sorted(Comparator.comparingInt(FLAGS::indexOf))
                         .map(Reply.Status::new)
                         .toList()),
                 Reply.of(spec.firstKey()),

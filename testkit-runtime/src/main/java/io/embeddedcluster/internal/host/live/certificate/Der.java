@@ -23,7 +23,6 @@ final class Der {
     private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int UTF8_STRING = 0x0c;
     private static final int UTC_TIME = 0x17;
-    private static final int BMP_STRING = 0x1e;
     private static final int SEQUENCE = 0x30;
     private static final int SET = 0x31;
     private static final int CONTEXT = 0x80;
@@ -65,11 +64,6 @@ final class Der {
 
     static byte[] text(String text) {
         return value(UTF8_STRING, text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** {@return a text with two bytes for each character} */
-    static byte[] wideText(String text) {
-        return value(BMP_STRING, text.getBytes(StandardCharsets.UTF_16BE));
     }
 
     /** {@return a time before 2050, for which certificates must use a year of two digits (RFC 5280, 4.1.2.5)} */

@@ -12,7 +12,7 @@ import java.security.cert.Certificate;
 /** Three temporary files with a certificate and its key: a Java key store, and two PEM files. {@link #close} deletes them. */
 public final class KeyStoreFile implements AutoCloseable {
 
-    /** The format of the Java key store, and Kafka's default. Before Java 21, PKCS12 accepts only passwords in ASCII. */
+    /** The format of the Java key store, and Kafka's default. */
     public static final String TYPE = "JKS";
 
     private final Path path = temporaryFile(".jks");

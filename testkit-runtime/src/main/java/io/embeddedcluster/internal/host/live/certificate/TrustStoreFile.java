@@ -2,10 +2,12 @@ package io.embeddedcluster.internal.host.live.certificate;
 
 import io.embeddedcluster.world.TrustedCertificate;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 
 /**
@@ -35,7 +37,12 @@ public final class TrustStoreFile implements AutoCloseable {
         try {
             X509Certificate authority = issuer.certificate();
             Path path = temporaryFile(".p12");
-            Files.write(path, OpenTrustStore.of("embedded-cluster-ca", authority));
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            store.setCertificateEntry("embedded-cluster-ca", authority);
+            try (OutputStream file = Files.newOutputStream(path)) {
+                store.store(file, null); // with a password, the writer and each client would compute 20,000 digests
+            }
             Path pemPath = temporaryFile(".pem");
             Files.writeString(pemPath, Der.pem("CERTIFICATE", authority.getEncoded()));
             return new TrustStoreFile(issuer, path, pemPath);

@@ -1,11 +1,11 @@
 package io.embeddedcluster.registry.internal.format.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import io.embeddedcluster.registry.internal.bridge.Format;
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Parses JSON Schemas. The validator reads only the drafts in its own jar, so no {@code $ref} or {@code $schema} of a client leads to a download. */
 public final class JsonFormat implements Format {
 
-    private final Map<VersionFlag, JsonSchema> drafts = new ConcurrentHashMap<>();
+    private final Map<SpecificationVersion, Schema> drafts = new ConcurrentHashMap<>();
 
     @Override
     public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
@@ -26,27 +26,29 @@ public final class JsonFormat implements Format {
         drafts.computeIfAbsent(draftOf(root), JsonFormat::load).validate(root).stream()
                 .findFirst()
                 .ifPresent(violation -> {
-                    throw RegistryException.invalidSchema(violation.getMessage());
+                    throw RegistryException.invalidSchema(violation.toString());
                 });
         JsonDocument document = new JsonDocument(root, references);
         document.top().requireTargets();
         return document;
     }
 
-    private static VersionFlag draftOf(JsonNode root) {
+    private static SpecificationVersion draftOf(JsonNode root) {
         String id = root.path("$schema").asText().replaceAll("^https?:|#$", "");
-        return Stream.of(VersionFlag.values())
-                .filter(draft -> draft.getId().replaceAll("^https?:|#$", "").equals(id))
+        return Stream.of(SpecificationVersion.values())
+                .filter(draft ->
+                        draft.getDialectId().replaceAll("^https?:|#$", "").equals(id))
                 .findFirst()
-                .orElse(VersionFlag.V7);
+                .orElse(SpecificationVersion.DRAFT_7);
     }
 
-    private static JsonSchema load(VersionFlag draft) {
-        SchemaValidatorsConfig config = SchemaValidatorsConfig.builder()
+    private static Schema load(SpecificationVersion draft) {
+        SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                 .formatAssertionsEnabled(false)
                 .locale(Locale.ROOT)
                 .build();
-        JsonSchema rules = JsonSchemaFactory.getInstance(draft).getSchema(SchemaLocation.of(draft.getId()), config);
+        Schema rules = SchemaRegistry.withDefaultDialect(draft, builder -> builder.schemaRegistryConfig(config))
+                .getSchema(SchemaLocation.of(draft.getDialectId()));
         rules.initializeValidators();
         return rules;
     }

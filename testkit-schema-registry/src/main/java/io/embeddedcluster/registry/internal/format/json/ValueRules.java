@@ -30,7 +30,9 @@ final class ValueRules {
             return Optional.of(
                     read.isNumber()
                             ? written.isNumber()
-                                    && BY_VALUE.compare(read, written) * (LOWER_BOUNDS.contains(keyword) ? 1 : -1) <= 0
+                                    && (LOWER_BOUNDS.contains(keyword) ? BY_VALUE : BY_VALUE.reversed())
+                                                    .compare(read, written)
+                                            <= 0
                             : !read.booleanValue()
                                     || written.booleanValue()); // In draft 4, an exclusive bound is a flag.
         }

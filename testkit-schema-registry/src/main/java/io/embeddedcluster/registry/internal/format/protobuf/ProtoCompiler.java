@@ -58,7 +58,7 @@ final class ProtoCompiler {
     private static final Pattern MAP = Pattern.compile("map<(\\w+), ?([\\w.]+)>");
     private static final Pattern EDITION = Pattern.compile("(?m)^\\s*edition\\s*=");
     private static final Comparator<Location> IN_TEXT =
-            Comparator.comparing(Location::getLine).thenComparing(Location::getColumn);
+            Comparator.comparingInt(Location::getLine).thenComparingInt(Location::getColumn);
     private static final Map<String, FieldDescriptorProto.Type> SCALARS = Stream.of(FieldDescriptorProto.Type.values())
             .filter(type -> type != FieldDescriptorProto.Type.TYPE_GROUP
                     && type != FieldDescriptorProto.Type.TYPE_MESSAGE

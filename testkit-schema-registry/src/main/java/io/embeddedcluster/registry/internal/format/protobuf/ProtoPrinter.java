@@ -89,7 +89,7 @@ final class ProtoPrinter {
         if (sorts
                 && (nested.isEmpty()
                         || nested.size() == message.getNestedTypes().size())) {
-            fields.sort(Comparator.comparing(FieldDescriptor::getNumber));
+            fields.sort(Comparator.comparingInt(FieldDescriptor::getNumber));
         }
         Set<OneofDescriptor> printed = new LinkedHashSet<>();
         for (FieldDescriptor field : fields) {

@@ -42,7 +42,7 @@ final class ProtobufComparison {
                     + "' for the writer");
         }
         compareMessages(reader::findMessageTypeByName, writer.getMessageTypes());
-        return obstacles;
+        return List.copyOf(obstacles);
     }
 
     private void compareMessages(Function<String, @Nullable Descriptor> ofReader, List<Descriptor> ofWriter) {

@@ -24,7 +24,7 @@ class BillerTest {
     private static final List<String> ORDERS = List.of("coat", "hat", "scarf");
 
     @Container
-    static final ActiveMQContainer BROKER = new ActiveMQContainer("apache/activemq-classic:6.3.3");
+    static final ActiveMQContainer BROKER = new ActiveMQContainer("apache/activemq-classic:6.4.1");
 
     @Container
     static final PostgreSQLContainer<?> POSTGRES =
