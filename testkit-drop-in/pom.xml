@@ -13,6 +13,8 @@
   <description>Serves the containers and the embedded Kafka of unchanged tests.</description>
 
   <properties>
+    <!-- These tests also run beside Spring Boot 3.0, which scans their classes and cannot read newer class files. -->
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <maven.deploy.skip>false</maven.deploy.skip>
     <published.classes>${project.build.directory}/linked-classes</published.classes>
     <kafka.client.version>${spring.kafka.client.version}</kafka.client.version>

@@ -13,6 +13,8 @@
   <description>Applications under test, and the tests that their teams would write.</description>
 
   <properties>
+    <!-- These tests also run beside Spring Boot 3.0, which scans their classes and cannot read newer class files. -->
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <kafka.client.version>${spring.kafka.client.version}</kafka.client.version>
   </properties>
 

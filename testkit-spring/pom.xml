@@ -13,6 +13,8 @@
   <description>Connects the application of a Spring Boot test with the cluster of that test.</description>
 
   <properties>
+    <!-- These tests also run beside Spring Boot 3.0, which scans their classes and cannot read newer class files. -->
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <empty.javadoc.phase>verify</empty.javadoc.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
     <published.classes>${project.build.directory}/linked-classes</published.classes>

@@ -18,6 +18,17 @@ class InstanceWithTlsTest {
     @Test
     @EmbeddedCluster(brokers = 2, security = SecurityProtocol.SASL_SSL)
     void brokersNameThePortsOfTheInstance(World world, Cluster cluster, Admin ofTest) throws Exception {
+        assertOwnPorts(world, cluster, ofTest);
+    }
+
+    /** Clients before 3.9 cannot log in. */
+    @Test
+    @EmbeddedCluster(brokers = 2, security = SecurityProtocol.SSL)
+    void brokersNameThesePortsWithoutALogin(World world, Cluster cluster, Admin ofTest) throws Exception {
+        assertOwnPorts(world, cluster, ofTest);
+    }
+
+    private static void assertOwnPorts(World world, Cluster cluster, Admin ofTest) throws Exception {
         Instance instance = world.application("shop", 1, started -> () -> {}).instance(1);
 
         try (Admin ofInstance = Admin.create(instance.properties())) {
