@@ -126,8 +126,10 @@ public abstract class SystemContract<C extends RunningCluster> {
                     .hasMessageContaining(hasServers() ? "compared nothing" : "nothing to check");
             assertThatThrownBy(world::check).hasMessageContaining("compared nothing");
             assertThat(JoinedWorld.of(world).checkEvenIfIdle().isValid()).isTrue();
-            cluster.history().start();
-            assertThatThrownBy(cluster.history()::requireNoFindings).hasMessageContaining("compared nothing");
+            unlessRefused(cluster::history).ifPresent(history -> {
+                history.start();
+                assertThatThrownBy(history::requireNoFindings).hasMessageContaining("compared nothing");
+            });
         }
     }
 

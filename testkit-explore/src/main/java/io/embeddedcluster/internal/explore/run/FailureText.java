@@ -13,7 +13,7 @@ public final class FailureText {
 
     /** If Awaitility's time runs out during an evaluation, the last failed assertion stands only in the text, after these words. */
     private static final Pattern LAMBDA_OF_WAIT =
-            Pattern.compile("^\\S+: Assertion condition defined as a (Lambda expression in )?\\S+\\s+");
+            Pattern.compile("^\\S+: Assertion condition defined as a ([Ll]ambda expression in )?\\S+\\s+");
 
     /** An assertion about an exception or a future can have a stack trace in its message. */
     private static final Pattern FRAME = Pattern.compile("(?m)^\\s+(at \\S+\\(.*\\)|\\.\\.\\. \\d+ more)$");

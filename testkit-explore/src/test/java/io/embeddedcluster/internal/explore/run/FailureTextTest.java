@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureTextTest {
 
@@ -21,10 +23,12 @@ class FailureTextTest {
                 .hasSizeLessThan(400);
     }
 
-    @Test
-    void waitWithoutACauseGivesItsAssertion() {
-        RuntimeException timeout = new RuntimeException(
-                "Assertion condition defined as a Lambda expression in shop.ShopTest \nExpecting actual:\n  []\nto contain:\n  [1] within 30 seconds.");
+    /** Awaitility has changed the spelling in 4.4. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Lambda", "lambda"})
+    void waitWithoutACauseGivesItsAssertion(String lambda) {
+        RuntimeException timeout = new RuntimeException("Assertion condition defined as a " + lambda
+                + " expression in shop.ShopTest \nExpecting actual:\n  []\nto contain:\n  [1] within 30 seconds.");
 
         assertThat(FailureText.consequence(timeout))
                 .isEqualTo("Expecting actual: [] to contain: [1] within 30 seconds.");
