@@ -15,7 +15,8 @@
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <rocketmq.server.version>5.5.1</rocketmq.server.version>
+    <!-- The release that our nodes imitate. -->
+    <rocketmq.server.version>5.5.0</rocketmq.server.version>
   </properties>
 
   <dependencyManagement>
