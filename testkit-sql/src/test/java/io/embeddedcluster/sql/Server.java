@@ -51,7 +51,9 @@ enum Server {
     }
 
     private String url(String address, String database) {
-        return "jdbc:" + name().toLowerCase(Locale.ROOT) + "://" + address + "/" + database;
+        String url = "jdbc:" + name().toLowerCase(Locale.ROOT) + "://" + address + "/" + database;
+        // This server has no TLS, which its driver demands by default.
+        return this == MARIADB ? url + (url.contains("?") ? "&" : "?") + "sslMode=disable" : url;
     }
 
     private String address() {

@@ -103,11 +103,20 @@ public final class DatabaseUrl {
         return at(address);
     }
 
-    /** {@return the URL with another address} Without TLS, the Java drivers need the public key of MySQL for a first login. */
+    /**
+     * {@return the URL with another address} Without TLS, the Java drivers need the public key of MySQL for a first login.
+     * From its release 4 on, the driver of MariaDB also needs the permission to send plain text.
+     */
     public String at(String otherAddress) {
-        String key = "allowPublicKeyRetrieval";
-        boolean needsKey =
-                isMySql() && start.startsWith("jdbc:") && !otherAddress.equals(address) && !rest.contains(key);
-        return start + otherAddress + rest + (needsKey ? (rest.contains("?") ? "&" : "?") + key + "=true" : "");
+        String url = start + otherAddress + rest;
+        if (!isMySql() || !start.startsWith("jdbc:") || otherAddress.equals(address)) {
+            return url;
+        }
+        url = withDefault(url, "allowPublicKeyRetrieval", "true");
+        return start.contains("mariadb") && !TLS.matcher(rest).find() ? withDefault(url, "sslMode", "disable") : url;
+    }
+
+    private static String withDefault(String url, String key, String value) {
+        return url.contains(key + "=") ? url : url + (url.contains("?") ? "&" : "?") + key + "=" + value;
     }
 }
