@@ -1082,7 +1082,7 @@
         <spring.artemis.version>2.31.2</spring.artemis.version>
         <spring.activemq.client>activemq-client-jakarta</spring.activemq.client>
         <spring.activemq.version>5.18.6</spring.activemq.version>
-        <spring.kafka.client.version>3.7.2</spring.kafka.client.version>
+        <!-- The Kafka client stays the one of Spring Boot 3.5, because older clients cannot log in on Java 25. -->
       </properties>
     </profile>
     <profile>

@@ -106,6 +106,11 @@ public abstract class SystemContract<C extends RunningCluster> {
         return true;
     }
 
+    /** {@return whether the system records the operations of its clients} Otherwise it must refuse a history. */
+    protected boolean hasHistory() {
+        return true;
+    }
+
     /** {@return whether the client appends its values to a queue with a {@link MessageHistory}} */
     protected boolean appendsToQueue() {
         return true;
@@ -126,10 +131,12 @@ public abstract class SystemContract<C extends RunningCluster> {
                     .hasMessageContaining(hasServers() ? "compared nothing" : "nothing to check");
             assertThatThrownBy(world::check).hasMessageContaining("compared nothing");
             assertThat(JoinedWorld.of(world).checkEvenIfIdle().isValid()).isTrue();
-            unlessRefused(cluster::history).ifPresent(history -> {
-                history.start();
-                assertThatThrownBy(history::requireNoFindings).hasMessageContaining("compared nothing");
-            });
+            if (hasHistory()) {
+                cluster.history().start();
+                assertThatThrownBy(cluster.history()::requireNoFindings).hasMessageContaining("compared nothing");
+            } else {
+                assertThat(unlessRefused(cluster::history)).isEmpty();
+            }
         }
     }
 

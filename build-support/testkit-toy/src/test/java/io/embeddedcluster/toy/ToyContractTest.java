@@ -14,6 +14,11 @@ import org.junit.jupiter.api.Tag;
 class ToyContractTest extends SystemContract<Toy> {
 
     @Override
+    protected boolean hasHistory() {
+        return false;
+    }
+
+    @Override
     protected boolean appendsToQueue() {
         return false;
     }

@@ -85,12 +85,6 @@ public final class WireRecorder implements ExchangeObserver {
             case LeaveGroupRequest leave -> MemberExchanges.leave(arrival, leave);
             case ConsumerGroupHeartbeatRequest heartbeat -> MemberExchanges.heartbeat(arrival, heartbeat);
             case EndTxnRequest end -> endOfTransaction(arrival, end);
-            default -> beginOfNewerGroup(arrival, request);
-        };
-    }
-
-    private Exchange beginOfNewerGroup(Arrival arrival, WireMessage request) {
-        return switch (request) {
             case ShareFetchRequest fetch -> ShareExchange.of(arrival, fetch, image);
             case ShareAcknowledgeRequest acknowledge -> ShareExchange.of(arrival, acknowledge, image);
             case ShareGroupHeartbeatRequest heartbeat -> MemberExchanges.heartbeat(arrival, heartbeat);

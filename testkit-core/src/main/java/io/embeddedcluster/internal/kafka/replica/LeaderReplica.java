@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.kafka.replica.ReplicaEffect.LowWatermarkRaise
 import io.embeddedcluster.internal.kafka.replica.ReplicaEffect.ProposeIsr;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -450,7 +451,7 @@ public final class LeaderReplica implements ReplicaRole {
                 effects.add(new CompleteProduce(ticket, outcome));
             }
         }
-        return List.copyOf(effects);
+        return Collections.unmodifiableList(effects);
     }
 
     private boolean isCaughtUp(int follower, long nowMillis) {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.DelayedPacket;
 import io.embeddedcluster.internal.host.Packet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -54,7 +55,7 @@ final class BandwidthRule extends ToxicRule<Toxic.Bandwidth> {
             int size = Math.min(most, bytes.remaining());
             pieces.add(new DelayedPacket(cutOff(packet, bytes, size), limiter.reserve(now, nanosFor(size))));
         }
-        return List.copyOf(pieces);
+        return Collections.unmodifiableList(pieces);
     }
 
     private int pieceBytes() {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.DelayedPacket;
 import io.embeddedcluster.internal.host.Packet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -37,7 +38,7 @@ final class LimitDataRule extends ToxicRule<Toxic.LimitData> {
         }
         packet.with(bytes).discard();
         last.add(new DelayedPacket(new Close(packet, toString())));
-        return List.copyOf(last);
+        return Collections.unmodifiableList(last);
     }
 
     /** Closes a connection after all earlier data is delivered. */

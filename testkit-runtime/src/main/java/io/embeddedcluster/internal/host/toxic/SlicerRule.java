@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.host.DelayedPacket;
 import io.embeddedcluster.internal.host.Packet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -41,7 +42,7 @@ final class SlicerRule extends ToxicRule<Toxic.Slicer> {
             return List.of(new DelayedPacket(packet, limiter.reserve(now, 0)));
         }
         fired();
-        return List.copyOf(slices);
+        return Collections.unmodifiableList(slices);
     }
 
     private int draw() {

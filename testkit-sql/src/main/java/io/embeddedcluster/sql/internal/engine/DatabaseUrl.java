@@ -91,11 +91,11 @@ public final class DatabaseUrl {
 
     SqlNode.Server server() {
         InetSocketAddress resolved = Relay.resolveUpstream(address);
-        return new SqlNode.Server(
-                resolved.getAddress().getHostAddress(),
-                resolved.getPort(),
-                dialect(),
-                TLS.matcher(rest).find());
+        return new SqlNode.Server(resolved.getAddress().getHostAddress(), resolved.getPort(), dialect(), demandsTls());
+    }
+
+    private boolean demandsTls() {
+        return TLS.matcher(rest).find();
     }
 
     /** {@return the URL of the server itself} */
@@ -113,7 +113,7 @@ public final class DatabaseUrl {
             return url;
         }
         url = withDefault(url, "allowPublicKeyRetrieval", "true");
-        return start.contains("mariadb") && !TLS.matcher(rest).find() ? withDefault(url, "sslMode", "disable") : url;
+        return start.contains("mariadb") && !demandsTls() ? withDefault(url, "sslMode", "disable") : url;
     }
 
     private static String withDefault(String url, String key, String value) {
