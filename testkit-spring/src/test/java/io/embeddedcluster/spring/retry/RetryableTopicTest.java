@@ -1,4 +1,4 @@
-package io.embeddedcluster.spring;
+package io.embeddedcluster.spring.retry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,10 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 
-/** Spring creates topics for retries with the replication factor that the application sets, so the cluster needs as many brokers. */
+/**
+ * Spring creates topics for retries with the replication factor that the application sets, so the cluster needs as many brokers. Spring scans the
+ * package of this test, and Spring Boot 3.0 cannot read the testkit's classes. So the test has a package of its own.
+ */
 @SpringBootTest(classes = RetryableTopicTest.Mailer.class)
 @EmbeddedCluster(brokers = 3, topics = @Topic(name = "orders"))
 class RetryableTopicTest {
