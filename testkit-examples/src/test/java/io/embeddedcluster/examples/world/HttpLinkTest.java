@@ -2,6 +2,7 @@ package io.embeddedcluster.examples.world;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -91,7 +92,7 @@ class HttpLinkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lose-answer, GET", "lose-answer, PUT", "close-after, DELETE"})
+    @CsvSource({"lose-answer, GET", "lose-answer, PUT", "close-after, PUT"})
     void theRepeatOfAnIdempotentMethodGetsTheLostAnswer(String name, String method) throws Exception {
         Fault fault = world.faults().at(method + " /v1/orders/#/items").inject(name);
 
@@ -112,6 +113,98 @@ class HttpLinkTest {
                 .isEqualTo("answer 2 o2");
         assertThat(send(request("POST", "/payments", "o1").header(KEY, "a")).body())
                 .isEqualTo("answer 1 o1");
+    }
+
+    @Test
+    void aRepeatedDeleteFindsNothing() throws Exception {
+        world.faults().at("DELETE /orders/#").inject("lose-answer");
+        assertThatIOException().isThrownBy(() -> send(request("DELETE", "/orders/o2", "")));
+
+        assertThat(send(request("DELETE", "/orders/o2", "")).statusCode()).isEqualTo(404);
+        assertThat(served).containsExactly("DELETE /orders/o2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Authorization", "Cookie", "X-Tenant"})
+    void twoUsersGetTheirOwnAnswers(String header) throws Exception {
+        world.faults().at("PUT /me").inject("lose-answer");
+        assertThatIOException().isThrownBy(() -> send(request("PUT", "/me", "").header(header, "ann")));
+
+        assertThat(send(request("PUT", "/me", "").header(header, "bob")).body()).isEqualTo("answer 2 ");
+        assertThat(send(request("PUT", "/me", "").header(header, "ann")).body()).isEqualTo("answer 1 ");
+        for (String user : List.of("ann", "bob")) {
+            assertThat(send(request("DELETE", "/session", "").header(header, user))
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        assertThat(served).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "traceparent | 00-aa-%d-01",
+                "X-Request-Id | %d",
+                "X-Retry-Count | %d",
+                "Authorization | AWS4-HMAC-SHA256 Credential=ann, Signature=%d"
+            })
+    void aHeaderOfOneAttemptMakesNoNewRequest(String header, String value) throws Exception {
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            assertThat(send(request("PUT", "/lamp", "on").header(header, value.replace("%d", "a" + attempt)))
+                            .body())
+                    .isEqualTo("answer 1 on");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"amount\": 5, \"idempotency_key\": \"KEY\"}",
+                "{\"idempotencyKey\":\"KEY\"}",
+                "amount=5&IdempotencyToken=KEY",
+                "<pay><idempotenceKey>KEY</idempotenceKey></pay>"
+            })
+    void aKeyCanLieInTheBody(String form) throws Exception {
+        world.faults().at("POST /payments").inject("lose-answer");
+
+        assertThat(sendUntilAnswered(request("POST", "/payments", form.replace("KEY", "a"))))
+                .startsWith("answer 1 ");
+        assertThat(send(request("POST", "/payments", form.replace("KEY", "b"))).body())
+                .startsWith("answer 2 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"idempotencyKey\": null}", "{\"idempotencyKey\": \"\"}", "{\"idempotent\": true}"})
+    void anEmptyFieldIsNoKey(String body) throws Exception {
+        send(request("POST", "/payments", body));
+
+        assertThat(send(request("POST", "/payments", body)).body()).startsWith("answer 2 ");
+    }
+
+    @Test
+    void aKeyWithAnotherBodyIsRefusedUnlessItIsAnotherUsersKey() throws Exception {
+        send(request("POST", "/payments", "o1").header(KEY, "a"));
+
+        assertThat(send(request("POST", "/payments", "o2").header(KEY, "a")).statusCode())
+                .isEqualTo(422);
+        assertThat(send(request("POST", "/payments", "o3").headers(KEY, "a", "Authorization", "bob"))
+                        .body())
+                .isEqualTo("answer 2 o3");
+        assertThat(send(request("POST", "/payments", "o1").headers(KEY, "a", "Authorization", "renewed"))
+                        .body())
+                .isEqualTo("answer 1 o1");
+    }
+
+    @Test
+    void aNewBoundaryMakesNoNewBody() throws Exception {
+        for (String boundary : List.of("first", "second")) {
+            HttpRequest.Builder upload = request(
+                            "POST", "/files", "--" + boundary + "\r\n\r\ncoat\r\n--" + boundary + "--")
+                    .headers(KEY, "a", "Content-Type", "multipart/form-data; boundary=" + boundary);
+
+            assertThat(send(upload).body()).startsWith("answer 1 --first");
+        }
     }
 
     @Test
@@ -164,15 +257,17 @@ class HttpLinkTest {
     @Test
     void aClientThatGivesUpALateAnswerGetsItWithItsRepeat() throws Exception {
         Fault fault = world.faults().at("GET /stock").inject("very-late-answer");
+        String head = "GET /stock HTTP/1.1\r\nHost: " + link.address() + "\r\nUser-Agent: shop\r\n\r\n";
+        HttpRequest.Builder repeat = request("GET", "/stock", "").header("User-Agent", "shop");
         try (Socket first = connect()) {
-            first.getOutputStream().write("GET /stock HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(ISO_8859_1));
+            first.getOutputStream().write(head.getBytes(ISO_8859_1));
             world.await().until("the link holds the answer", () -> fault.timesFired() == 1);
             first.shutdownOutput();
             assertThat(first.getInputStream().read()).isEqualTo(-1);
         }
 
-        assertThat(send(request("GET", "/stock", "")).body()).isEqualTo("answer 1 ");
-        assertThat(send(request("GET", "/stock", "")).body()).isEqualTo("answer 2 ");
+        assertThat(send(repeat).body()).isEqualTo("answer 1 ");
+        assertThat(send(repeat).body()).isEqualTo("answer 2 ");
     }
 
     @Test

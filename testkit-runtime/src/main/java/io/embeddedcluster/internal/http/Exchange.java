@@ -70,7 +70,7 @@ final class Exchange {
             stored.get().whenKnown(this::serve);
         } else {
             answer = stored;
-            receive(stored.get().repeat());
+            receive(stored.get().answerTo(call));
             if (ending.isEmpty()) {
                 endWith(() -> connection.end(false, false));
             }

@@ -6,8 +6,6 @@ import io.embeddedcluster.internal.edge.Phrase;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import java.nio.ByteBuffer;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -20,7 +18,7 @@ import java.util.regex.Pattern;
  * @param hasGotContinue whether the link itself has asked the client for the body
  * @spec https://www.rfc-editor.org/rfc/rfc9110#section-9.2 Common Method Properties
  */
-public record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean hasGotContinue) {
+public record HttpCall(HttpHead head, String body, RequestIdentity identity, ByteBuffer bytes, boolean hasGotContinue) {
 
     /** The methods that change nothing. */
     static final Set<String> SAFE = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
@@ -85,21 +83,10 @@ public record HttpCall(HttpHead head, String body, ByteBuffer bytes, boolean has
         return SAFE.contains(method());
     }
 
-    /** Providers put their own words before the name of the header, as in {@code X-Idempotency-Key}. */
-    Optional<String> idempotencyKey() {
-        return head.headers().entrySet().stream()
-                .filter(header -> !isSafe() && header.getKey().endsWith("idempotency-key"))
-                .map(Map.Entry::getValue)
-                .filter(key -> !key.isBlank())
-                .findFirst();
-    }
-
-    /** {@return a text that only the repeats of this request share; empty if a real service would do a repeat again} */
-    Optional<String> identity() {
-        String request = method() + " " + head.target();
-        return idempotencyKey()
-                .map(key -> request + " key " + key)
-                .or(() -> Optional.of(request + " body " + body)
-                        .filter(any -> isSafe() || IDEMPOTENT_WRITES.contains(method())));
+    /** {@return whether a real service does the work of this request only once, however often it comes} */
+    boolean isIdempotent() {
+        return isSafe()
+                || IDEMPOTENT_WRITES.contains(method())
+                || identity.key().isPresent();
     }
 }

@@ -68,13 +68,17 @@ final class IncomingRequest {
 
     /** {@return the request, if it is complete} */
     Optional<HttpCall> call() {
-        return reader.head()
-                .filter(any -> reader.isComplete())
-                .map(head -> new HttpCall(
-                        head,
-                        RecordText.of(body.waiting()),
-                        head.header("upgrade").equals(HTTP_2) ? withoutOfferOfHttp2() : bytes(),
-                        hasGotContinue));
+        return reader.head().filter(_ -> reader.isComplete()).map(this::call);
+    }
+
+    private HttpCall call(HttpHead head) {
+        String text = RecordText.of(body.waiting());
+        return new HttpCall(
+                head,
+                text,
+                RequestIdentity.of(head, body.waiting(), text),
+                head.header("upgrade").equals(HTTP_2) ? withoutOfferOfHttp2() : bytes(),
+                hasGotContinue);
     }
 
     /** The JDK's client offers HTTP/2 by default, and WireMock accepts. A server may ignore this offer, so the client must bear HTTP/1.1. */

@@ -2,11 +2,9 @@ package io.embeddedcluster.internal.http;
 
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,11 +12,11 @@ import java.util.function.Predicate;
 
 /**
  * Does for a stub what a real service does by itself: the repeat of an idempotent request changes nothing. A stub would count the repeat, or would use
- * up its next answer. So a repeat gets the stored answer in two situations:
+ * up its next answer. So the link itself answers a repeat in two situations:
  *
  * <ul>
- *   <li>A fault has kept this answer from its client.
- *   <li>The request is a write that has succeeded. It has the same idempotency key, or no other write to its path has come since.
+ *   <li>A fault has kept the first answer from its client.
+ *   <li>The request is a write that has succeeded. It has the same idempotency key, or its sender has sent no other write to its path since.
  * </ul>
  */
 final class StoredAnswers {
@@ -29,7 +27,7 @@ final class StoredAnswers {
     private static final long MOST_BYTES = 4L * IncomingRequest.MOST_BYTES;
 
     private final Predicate<String> doesRepeatOnce;
-    private final Map<String, Answer> byIdentity = new LinkedHashMap<>();
+    private final List<Answer> oldestFirst = new ArrayList<>();
     private final Set<String> repeatedMoments = ConcurrentHashMap.newKeySet();
 
     /** @param doesRepeatOnce whether the second situation counts at a moment */
@@ -42,11 +40,17 @@ final class StoredAnswers {
         return Set.copyOf(repeatedMoments);
     }
 
-    /** {@return the answer to an earlier request, if this request must get it} The stub can still be busy with it. */
+    /** {@return the answer to an earlier request, if the link must answer this request by itself} The stub can still be busy with it. */
     Optional<Answer> find(HttpCall call) {
-        return call.identity()
-                .map(byIdentity::get)
+        return latest(call.identity()::repeats)
+                .or(() -> latest(call.identity()::reusesKeyOf))
                 .filter(answer -> answer.isOwed || (!call.isSafe() && !answer.hasFailed && countsRepeat(call)));
+    }
+
+    private Optional<Answer> latest(Predicate<RequestIdentity> isWanted) {
+        return oldestFirst.reversed().stream()
+                .filter(answer -> isWanted.test(answer.identity))
+                .findFirst();
     }
 
     private boolean countsRepeat(HttpCall call) {
@@ -60,29 +64,26 @@ final class StoredAnswers {
     Answer begin(HttpCall call) {
         Answer answer = new Answer(call);
         if (!call.isSafe()) {
-            byIdentity.values().removeIf(earlier -> !earlier.hasKey && earlier.path.equals(answer.path));
+            oldestFirst.removeIf(answer::overwrites);
             answer.store();
         }
         return answer;
     }
 
     private void trim() {
-        long sizeBytes = byIdentity.values().stream()
+        long sizeBytes = oldestFirst.stream()
                 .mapToLong(answer -> answer.bytes.sizeBytes())
                 .sum();
-        Iterator<Answer> oldestFirst = byIdentity.values().iterator();
-        while (byIdentity.size() > MOST_ANSWERS || sizeBytes > MOST_BYTES) {
-            sizeBytes -= oldestFirst.next().bytes.sizeBytes();
-            oldestFirst.remove();
+        while (oldestFirst.size() > MOST_ANSWERS || sizeBytes > MOST_BYTES) {
+            sizeBytes -= oldestFirst.removeFirst().bytes.sizeBytes();
         }
     }
 
     /** The answer of the stub to one request. */
     final class Answer {
 
-        private final Optional<String> identity;
+        private final RequestIdentity identity;
         private final String path;
-        private final boolean hasKey;
         private final WaitingBytes bytes = new WaitingBytes();
         private final List<Runnable> repeats = new ArrayList<>();
         private boolean isKept;
@@ -93,12 +94,20 @@ final class StoredAnswers {
         private Answer(HttpCall call) {
             identity = call.identity();
             path = call.path();
-            hasKey = call.idempotencyKey().isPresent();
-            isKept = identity.isPresent();
+            isKept = call.isIdempotent();
+        }
+
+        private boolean overwrites(Answer earlier) {
+            return earlier.identity.key().isEmpty()
+                    && earlier.path.equals(path)
+                    && earlier.identity.sender().equals(identity.sender());
         }
 
         private void store() {
-            identity.filter(any -> isKept).ifPresent(name -> byIdentity.put(name, this));
+            if (isKept) {
+                oldestFirst.removeIf(earlier -> identity.repeats(earlier.identity));
+                oldestFirst.add(this);
+            }
         }
 
         /** {@return whether a repeat may need the rest of this answer} */
@@ -124,7 +133,7 @@ final class StoredAnswers {
         /** The answer will never be complete, so a repeat goes to the stub. */
         void forget() {
             isKept = false;
-            identity.ifPresent(name -> byIdentity.remove(name, this));
+            oldestFirst.remove(this);
             wakeRepeats();
         }
 
@@ -145,10 +154,18 @@ final class StoredAnswers {
             repeats.add(task);
         }
 
-        /** {@return all bytes of the complete answer, which is then no longer owed} */
-        ByteBuffer repeat() {
+        /** {@return all bytes with which a real service answers a later request} This answer must be complete. */
+        ByteBuffer answerTo(HttpCall later) {
+            if (later.identity().reusesKeyOf(identity)) {
+                return withoutBody("422 Unprocessable Content");
+            }
             isOwed = false;
-            return bytes.waiting();
+            boolean isGone = later.method().equals("DELETE") && identity.key().isEmpty() && !hasFailed;
+            return isGone ? withoutBody("404 Not Found") : bytes.waiting();
+        }
+
+        private static ByteBuffer withoutBody(String status) {
+            return StandardCharsets.ISO_8859_1.encode("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n");
         }
     }
 }

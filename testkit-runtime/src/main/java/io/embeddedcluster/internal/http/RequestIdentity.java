@@ -1,0 +1,110 @@
+package io.embeddedcluster.internal.http;
+
+import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.host.live.http.HttpHead;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The parts of a request that its repeats share. Each part has a limited length.
+ *
+ * @param request the method, the path and the query
+ * @param key all idempotency keys of a write; empty if it has no key
+ * @param sender the headers that stay the same in each attempt, such as the login, the cookies and the tenant
+ * @param contents the body
+ * @spec https://datatracker.ietf.org/doc/draft-ietf-httpapi-idempotency-key-header/ The Idempotency-Key HTTP Header Field
+ */
+public record RequestIdentity(String request, Optional<String> key, String sender, String contents) {
+
+    /** A key lies near the beginning of a body, and an upload must not become slow. */
+    private static final int MOST_SEARCHED_BYTES = 1 << 20;
+
+    private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
+
+    /** Providers put their own words before the name, as in {@code X-Idempotency-Key}. */
+    private static final Pattern KEY_IN_HEADER = Pattern.compile(".*" + NAME_OF_KEY);
+
+    /** A field of JSON, of a form or of a query, or an element of XML. */
+    private static final Pattern KEY_IN_FIELD =
+            Pattern.compile("(?i)" + NAME_OF_KEY + "(?:\"\\s*+:\\s*+(?!null)\"?|[=>])([^\"&<,}\\s]+)");
+
+    /** The words in the names of headers and parameters that clients fill anew for each attempt. */
+    private static final String OF_ATTEMPT =
+            "trace|span|b3|baggage|request-?id|correlation|date|time|deadline|nonce|signature|retry|attempt";
+
+    private static final Pattern HEADER_OF_ATTEMPT = Pattern.compile(OF_ATTEMPT);
+    private static final Pattern PARAMETER_OF_ATTEMPT =
+            Pattern.compile("(?i)(?:" + OF_ATTEMPT + "|boundary)\\w{0,16}=[^,;]*");
+
+    /** A repeat often has another connection. */
+    private static final Set<String> OF_CONNECTION = Set.of(
+            "connection", "keep-alive", "upgrade", "http2-settings", "expect", "content-length", "transfer-encoding");
+
+    /** A client draws a new boundary for each multipart body. */
+    private static final Pattern BOUNDARY = Pattern.compile("(?i)boundary=\"?([^\";]+)");
+
+    /** @param text of the body, as in {@link HttpCall#body} */
+    static RequestIdentity of(HttpHead head, ByteBuffer body, String text) {
+        Matcher boundary = BOUNDARY.matcher(head.header("content-type"));
+        return new RequestIdentity(
+                head.method() + " " + head.target(),
+                HttpCall.SAFE.contains(head.method()) ? Optional.empty() : key(head, body),
+                sender(head),
+                boundary.find() ? RecordText.of(latin1(body).replace(boundary.group(1), "")) : text);
+    }
+
+    private static Optional<String> key(HttpHead head, ByteBuffer body) {
+        Stream<String> inHeaders = head.headers().entrySet().stream()
+                .filter(header -> KEY_IN_HEADER.matcher(header.getKey()).matches())
+                .map(Map.Entry::getValue);
+        Stream<String> inFields = Stream.of(
+                        head.target(),
+                        latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES))))
+                .flatMap(text -> KEY_IN_FIELD.matcher(text).results())
+                .map(field -> field.group(1));
+        List<String> keys =
+                Stream.concat(inHeaders, inFields).filter(key -> !key.isBlank()).toList();
+        return keys.isEmpty() ? Optional.empty() : Optional.of(RecordText.of(String.join(" ", keys)));
+    }
+
+    private static String sender(HttpHead head) {
+        return RecordText.of(head.headers().entrySet().stream()
+                .filter(header -> !OF_CONNECTION.contains(header.getKey())
+                        && !HEADER_OF_ATTEMPT.matcher(header.getKey()).find())
+                .map(header -> header.getKey() + ": "
+                        + PARAMETER_OF_ATTEMPT.matcher(header.getValue()).replaceAll(""))
+                .sorted()
+                .collect(Collectors.joining("\n")));
+    }
+
+    private static String latin1(ByteBuffer bytes) {
+        return StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+    }
+
+    /** {@return whether this request repeats another request} A key counts more than a login, which a client can renew between two attempts. */
+    boolean repeats(RequestIdentity earlier) {
+        return hasKeyOf(earlier)
+                && contents.equals(earlier.contents)
+                && (key.isPresent() || sender.equals(earlier.sender));
+    }
+
+    /** {@return whether this request has the key of an earlier request of its sender, but another body} */
+    boolean reusesKeyOf(RequestIdentity earlier) {
+        return key.isPresent()
+                && hasKeyOf(earlier)
+                && sender.equals(earlier.sender)
+                && !contents.equals(earlier.contents);
+    }
+
+    private boolean hasKeyOf(RequestIdentity earlier) {
+        return request.equals(earlier.request) && key.equals(earlier.key);
+    }
+}
