@@ -11,7 +11,8 @@ import java.util.Optional;
 final class LostOrder extends StagedCluster {
 
     static final String AIM = "wait for the moment of lose-answer at ACK of queue orders, call 1";
-    static final String HIT = "just after ACK of queue orders (call 1), the answer was lost";
+    static final String HIT =
+            "lose-answer at ACK of queue orders, call 1: just after ACK of queue orders (call 1), the answer was lost";
     static final List<String> FUNCTIONS = List.of("open", "declare", "bind", "consume", "qos", "ack");
 
     private final boolean hasFault;

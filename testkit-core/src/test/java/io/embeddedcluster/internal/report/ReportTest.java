@@ -143,13 +143,13 @@ class ReportTest {
     }
 
     @Test
-    void hitHasNoNameIfTwoWaitingFaultsFitIt() {
+    void hitHasTheNameOfItsFaultIfTwoFaultsWaitAtOneMoment() {
         StagedCluster cluster = new StagedCluster();
-        cluster.at(5, "cluster", "fault", LostOrder.AIM);
         cluster.at(5, "cluster", "fault", LostOrder.AIM.replace("lose-answer", "close-after"));
+        cluster.at(5, "cluster", "fault", LostOrder.AIM);
         cluster.at(6, "cluster", "fault-fired", LostOrder.HIT);
 
-        assertThat(hits(cluster)).containsExactly("a fault at ACK 6000");
+        assertThat(hits(cluster)).containsExactly("lose-answer at ACK 6000");
     }
 
     @Test
@@ -158,6 +158,7 @@ class ReportTest {
         for (int index = 0; index < 10_000; index++) {
             cluster.operations.add(effect("", index * 1_000L));
         }
+        cluster.at(5, "cluster", "fault", LostOrder.AIM);
         cluster.at(4_000, "cluster", "fault-fired", LostOrder.HIT);
 
         assertThat(new PageFactsReader(cluster, PageFactsReader.Depth.PASSED_CASE)

@@ -133,7 +133,6 @@ public final class Polling {
         return System.nanoTime() - UnpausedTime.pausedNanos();
     }
 
-    /** On JDK 17, {@code Thread.sleep} rounds up to whole milliseconds. */
     private static void sleep(String what, long nanos) {
         boolean unusedIsOpen = awaitLatch(what, new CountDownLatch(1), nanos);
     }

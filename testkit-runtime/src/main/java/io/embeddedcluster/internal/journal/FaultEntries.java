@@ -19,6 +19,9 @@ public final class FaultEntries {
     /** Begins the description of a fault that waits for a moment. */
     public static final String AIM = "wait for the moment of ";
 
+    /** When such a fault comes, its entry {@code fault-fired} has the fault with its moment, then this text, and then what has happened. */
+    public static final String BEFORE_STORY = ": ";
+
     /** Begins the description of a schedule. */
     public static final String SCHEDULE = "faults.schedule(";
 

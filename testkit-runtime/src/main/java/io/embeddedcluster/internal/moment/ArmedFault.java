@@ -249,7 +249,7 @@ public final class ArmedFault implements Moments.Listener {
         hit = now;
         whenFired.run();
         moments.members().forEach(member -> member.active().noteAction(ended));
-        occurrence.member().engine().record("fault-fired", now.story());
+        occurrence.member().engine().record("fault-fired", aim + FaultEntries.BEFORE_STORY + now.story());
         // The thread must not join the group of an instance, whose threads a kill interrupts.
         Thread thread = new Thread(
                 group, () -> UnfiredFaults.runIgnoring(() -> act(faultType, held)), "embedded-cluster-fault");

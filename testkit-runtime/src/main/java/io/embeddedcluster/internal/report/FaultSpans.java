@@ -25,11 +25,8 @@ final class FaultSpans {
             .flatMap(vocabulary -> vocabulary.momentaryFaults().stream())
             .collect(Collectors.toSet());
 
-    /** Both patterns have the request as their second group, and the number of the call as their third group. */
-    private static final Pattern AIM = Pattern.compile("^" + FaultEntries.AIM + "(\\S+) at ([^ ,]+).*, call (\\d+)$");
-
-    private static final Pattern HIT =
-            Pattern.compile("^(just before|just after|during) (\\S+).*? \\(call (\\d+)\\), ", Pattern.DOTALL);
+    /** The groups are the fault at its moment, as users write it; the name of the fault; and the request. */
+    private static final Pattern AIM = Pattern.compile("^" + FaultEntries.AIM + "((\\S+) at ([^ ,]+).*, call \\d+)$");
 
     private final List<Span> spans = new ArrayList<>();
 
@@ -70,32 +67,24 @@ final class FaultSpans {
         } else if (entry.kind().equals("heal")) {
             aims.removeIf(aim -> entry.detail().equals(aim.group() + FaultEntries.FIRED + 0));
         } else if (entry.kind().equals("fault-fired")) {
-            HIT.matcher(entry.detail()).results().forEach(hit -> addHit(entry, hit));
+            aims.stream()
+                    .filter(aim -> entry.detail().startsWith(aim.group(1) + FaultEntries.BEFORE_STORY))
+                    .findFirst()
+                    .ifPresent(aim -> addHit(entry, aim));
         } else if (MOMENTS.contains(entry.kind())) {
             String label = entry.node().equals("cluster") ? entry.kind() : entry.kind() + " of " + entry.node();
             spans.add(Span.at(micros, Kind.FAULT, label, "", entry.detail()));
         }
     }
 
-    /** A hit ends the wait of its fault. Its entry lacks the name of the fault. If two waiting faults fit it, the page does not guess. */
-    private void addHit(JournalEntry entry, MatchResult hit) {
-        List<MatchResult> fitting = aims.stream()
-                .filter(aim -> aim.group(2).equals(hit.group(2)) && aim.group(3).equals(hit.group(3)))
-                .toList();
+    /** A hit ends the wait of its fault. */
+    private void addHit(JournalEntry entry, MatchResult aim) {
         long micros = exactMicros.applyAsLong(entry);
-        boolean isClear = fitting.size() == 1;
-        if (isClear) {
-            aims.removeAll(fitting);
-            spans.replaceAll(span -> span.label().equals(fitting.get(0).group()) && span.endMicros() > micros
-                    ? span.until(micros)
-                    : span);
-        }
-        spans.add(Span.at(
-                micros,
-                Kind.HIT,
-                (isClear ? fitting.get(0).group(1) : "a fault") + " at " + hit.group(2),
-                "",
-                entry.detail()));
+        aims.remove(aim);
+        spans.replaceAll(
+                span -> span.label().equals(aim.group()) && span.endMicros() > micros ? span.until(micros) : span);
+        String story = entry.detail().substring(aim.group(1).length() + FaultEntries.BEFORE_STORY.length());
+        spans.add(Span.at(micros, Kind.HIT, aim.group(2) + " at " + aim.group(3), "", story));
     }
 
     private void addOutages(Lane node) {
