@@ -155,6 +155,8 @@ class CheckTest extends CheckTestBase {
     void messagesThatEndWithTheirConsumerAreNotLost(Setup setup) throws JMSException {
         start(setup);
         Session client = session("client");
+        // Classic stores no message for such a consumer, and a check needs a stored message.
+        send(client, "kept");
         Destination news = client.createTopic("news");
         for (Destination destination : List.of(client.createTemporaryQueue(), news)) {
             MessageConsumer consumer = client.createConsumer(destination);
