@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.confirm.Flakiness;
 import io.embeddedcluster.internal.explore.confirm.SearchParts;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
@@ -84,7 +85,15 @@ public record Exploration(
                 warning.isPresent(),
                 calibrated.baselines().moments());
 
+        Plan wanted = selection.plan();
+        CaseList cases = new CaseList(
+                wanted.cases(),
+                selection.spared(calibrated.baselines()).toList(),
+                new Agenda(wanted, earlier.beside(suite.others()), runs.seed(), selection::wantsPair),
+                earlier);
+
         Duration limit = suite.budget().share(spec.limit(), suite.waitingCount());
+        lines.rehearses(cases.counts(Map.of()));
         progress.accept("Exploring " + spec.test() + ": " + way.words() + ", for up to " + limit.toSeconds() + " s");
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
         Baselines baselines = way.rehearse(calibrated.baselines())
@@ -93,12 +102,14 @@ public record Exploration(
             way.keepContexts();
         }
 
-        Agenda agenda = new Agenda(selection.plan(), earlier.beside(suite.others()), runs.seed(), selection::wantsPair);
         CasePictures pictures = new CasePictures(calibrated.second().page());
         SearchParts parts =
                 new SearchParts(spec, suite, way, runs, baselines, way.searchTime(limit, clock), pictures, progress);
-        Map<Case, JudgedCase> results = new Search(parts, agenda, lines).run();
+        Map<Case, JudgedCase> results = new Search(parts, cases, lines).run();
+        lines.rehearses(cases.counts(results));
+        Optional<Flakiness> flakiness = Flakiness.of(parts);
+        way.endSearch();
 
-        return new SummingUp(calibrated, selection, agenda, parts, earlier).of(results);
+        return new SummingUp(calibrated, selection, cases, parts, flakiness).of(results);
     }
 }

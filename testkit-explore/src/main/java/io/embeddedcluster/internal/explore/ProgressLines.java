@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore;
 
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.explore.summary.Tally;
 import io.embeddedcluster.internal.text.Shown;
 import java.time.Duration;
 import java.util.Map;
@@ -51,6 +52,11 @@ final class ProgressLines implements AutoCloseable {
                 : IN_CI;
     }
 
+    /** Says that the exploration has its plan, and needs further runs without faults. */
+    void rehearses(Counts counts) {
+        line = () -> beginning(counts) + "further runs without faults";
+    }
+
     /** Says that the search tries cases, and that no further case begins after some time. */
     void searches(Counts counts, Duration left) {
         long endNanos = System.nanoTime() + left.toNanos();
@@ -67,7 +73,7 @@ final class ProgressLines implements AutoCloseable {
 
     private String beginning(Counts counts) {
         return "Exploring " + test + ": " + counts.doneCount() + " of " + Summary.number(counts.knownCount(), "case")
-                + ", " + (counts.bugCount() == 0 ? "no bug" : Summary.number(counts.bugCount(), "bug")) + ", ";
+                + ", " + counts.tally().words() + ", ";
     }
 
     @Override
@@ -75,6 +81,6 @@ final class ProgressLines implements AutoCloseable {
         printer.shutdownNow();
     }
 
-    /** @param knownCount the cases of the plan, and the further cases that have begun */
-    record Counts(int doneCount, int knownCount, long bugCount) {}
+    /** @param knownCount as in {@link CaseList} */
+    record Counts(long doneCount, long knownCount, Tally tally) {}
 }

@@ -18,16 +18,18 @@ import java.util.concurrent.CompletableFuture;
 /** Begins the cases of an agenda until the time is over, as many at once as the way allows. Threading: the thread of the exploration. */
 final class Search {
     private final SearchParts parts;
+    private final CaseList cases;
     private final Agenda agenda;
     private final ProgressLines lines;
     private final List<CaseStory> open = new ArrayList<>();
     private final Map<Case, JudgedCase> results = new LinkedHashMap<>();
     private boolean isStopped;
 
-    Search(SearchParts parts, Agenda agenda, ProgressLines lines) {
+    Search(SearchParts parts, CaseList cases, ProgressLines lines) {
         this.parts = parts;
         this.lines = lines;
-        this.agenda = agenda;
+        this.cases = cases;
+        agenda = cases.agenda();
     }
 
     /** {@return the end of each case that has begun} */
@@ -42,7 +44,6 @@ final class Search {
             endNextCase();
         }
         results.forEach((planned, ended) -> parts.suite().others().add(planned, ended.result()));
-        parts.way().endSearch();
         return results;
     }
 
@@ -64,11 +65,11 @@ final class Search {
     }
 
     private void endNextCase() {
-        lines.searches(counts(0), parts.time().left());
+        lines.searches(cases.counts(results), parts.time().left());
         CaseStory story = takeNextOpen();
         Case planned = story.begun().planned();
         if (!parts.runs().await(story.firstRun()).hasPassed()) {
-            lines.confirms(counts(1), planned.name());
+            lines.confirms(cases.counts(results), planned.name());
         }
         JudgedCase end = story.end(isStopped);
         Result result = end.result();
@@ -80,16 +81,6 @@ final class Search {
         }
         isStopped |=
                 result == Unjudged.NOT_TRIED || (result.isFind() && parts.spec().endsAtFirstFind());
-    }
-
-    /** @param endingCount the cases that are neither open nor done */
-    private ProgressLines.Counts counts(int endingCount) {
-        return new ProgressLines.Counts(
-                results.size(),
-                results.size() + endingCount + open.size() + agenda.plannedCount(),
-                results.values().stream()
-                        .filter(ended -> ended.result().isFind())
-                        .count());
     }
 
     /** Of several cases that show one bug, the report has the first case of the plan, whichever worker was faster. */

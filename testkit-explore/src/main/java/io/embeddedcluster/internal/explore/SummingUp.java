@@ -1,11 +1,10 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.confirm.Flakiness;
 import io.embeddedcluster.internal.explore.confirm.SearchParts;
-import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.agenda.Agenda;
-import io.embeddedcluster.internal.explore.plan.agenda.EarlierResults;
 import io.embeddedcluster.internal.explore.plan.agenda.Selection;
 import io.embeddedcluster.internal.explore.run.way.Calibration;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
@@ -16,20 +15,19 @@ import io.embeddedcluster.internal.explore.summary.UnusedAcceptances;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Collects the rows and the remarks of an exploration whose search has ended. */
 record SummingUp(
         Calibration.Calibrated calibrated,
         Selection selection,
-        Agenda agenda,
+        CaseList cases,
         SearchParts search,
-        EarlierResults earlier) {
+        Optional<Flakiness> flakiness) {
 
     Explored of(Map<Case, JudgedCase> results) {
         ExplorationSpec spec = search.spec();
-        List<Summary.Row> rows = rows(results);
+        List<Summary.Row> rows = cases.rows(results);
         List<String> untriedKinds = Stream.concat(
                         search.baselines().untriedKinds(search.way().timing()).stream(),
                         selection.untriedKind().stream())
@@ -42,6 +40,9 @@ record SummingUp(
                         search.time().elapsed(),
                         rows,
                         "",
+                        flakiness
+                                .map(known -> known.line(Summary.withoutPackage(spec.test())))
+                                .orElse(""),
                         remarks(rows),
                         untriedKinds,
                         false),
@@ -51,23 +52,9 @@ record SummingUp(
                 search.runs().reasonToStop());
     }
 
-    private List<Summary.Row> rows(Map<Case, JudgedCase> results) {
-        Function<Case, Summary.Row> row =
-                planned -> earlier.row(planned, results.getOrDefault(planned, JudgedCase.of(Unjudged.NOT_TRIED, "")));
-        return Stream.of(
-                        selection.plan().cases().stream().map(row),
-                        agenda.beyondPlan().stream()
-                                .map(row)
-                                .filter(further -> further.result() != Unjudged.NOT_TRIED || further.triedAgo() > 0),
-                        selection
-                                .spared(search.baselines())
-                                .map(planned -> earlier.row(planned, JudgedCase.of(Unjudged.SPARED, ""))))
-                .flatMap(some -> some)
-                .toList();
-    }
-
     private List<String> remarks(List<Summary.Row> rows) {
         Baselines baselines = search.baselines();
+        Agenda agenda = cases.agenda();
         return Stream.of(
                         calibrated.stores().warning().stream(),
                         search
@@ -83,14 +70,14 @@ record SummingUp(
                                         && !baselines.calledMethods().isEmpty()),
                         selection.remarkOnUnrequestedFaults().stream(),
                         search.way().remarks(baselines).stream(),
-                        search.controls().remark().stream(),
+                        search.controls().remark().filter(_ -> flakiness.isEmpty()).stream(),
                         search.incidents().remarks().stream(),
                         Stream.of("Beyond its plan, this exploration has left " + agenda.furtherCount()
                                         + " cases untried.")
                                 .filter(any -> agenda.furtherCount() > 0),
                         selection.remarkOnIdleExceptions().stream(),
                         UnusedAcceptances.remarks(search.spec(), baselines, rows).stream(),
-                        earlier.damage().stream())
+                        cases.earlier().damage().stream())
                 .flatMap(some -> some)
                 .toList();
     }

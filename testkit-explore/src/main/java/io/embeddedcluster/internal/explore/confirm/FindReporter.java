@@ -28,7 +28,8 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
 
     /** {@return the end of the case; empty if no try has shown the find} */
     Optional<JudgedCase> execute() {
-        ConfirmedFind find = describe();
+        long seconds = search.time().elapsed().toSeconds();
+        ConfirmedFind find = describe(seconds);
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
                 && !first.wasHeld()
                 && begun.way().canCauseFailure();
@@ -50,7 +51,7 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
             Outcome shown =
                     search.runs().execute(runner, FaultRun.reporting(begun.planned(), search.baselines(), find));
             if (shown.isReported() || shown.kind() == Outcome.Kind.WARNED) {
-                return Optional.of(found(shown, find.failsTest()));
+                return Optional.of(found(shown, find.failsTest(), seconds));
             }
             if (!shown.hasBegun() || shown.kind() == Outcome.Kind.LOST) {
                 return Optional.of(search.incidents().withoutRecord(begun.planned(), shown));
@@ -67,12 +68,11 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         return first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.STALLS_THREAD));
     }
 
-    private ConfirmedFind describe() {
+    private ConfirmedFind describe(long seconds) {
         ExplorationSpec spec = search.spec();
         return new ConfirmedFind(
                 confirmation,
-                "run " + begun.number() + ", and confirmed after "
-                        + search.time().elapsed().toSeconds() + " s",
+                "run " + begun.number() + ", and confirmed after " + seconds + " s",
                 first.line(),
                 first.warning(),
                 spec.accepted().hint(spec.test(), begun.planned(), first.kind()),
@@ -92,10 +92,10 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
                         .isPresent();
     }
 
-    private JudgedCase found(Outcome shown, boolean failsTest) {
+    private JudgedCase found(Outcome shown, boolean failsTest, long seconds) {
         Judgment result = confirmation.suspicion();
         shown.report().ifPresent(report -> search.incidents().addFindOfWorker(begun.planned(), report));
-        String title = "Confirmed after " + search.time().elapsed().toSeconds() + " s: a bug of "
+        String title = "Confirmed after " + seconds + " s: a bug of "
                 + Summary.withoutPackage(search.spec().test()) + ", under "
                 + begun.planned().name() + ".";
 

@@ -12,6 +12,8 @@ import java.util.Optional;
 public sealed interface Difference extends Serializable
         permits Difference.Count,
                 Difference.Copies,
+                Difference.Similar,
+                Difference.NothingFor,
                 Difference.OtherValue,
                 Difference.Waiting,
                 Difference.Decisive,
@@ -96,6 +98,53 @@ public sealed interface Difference extends Serializable
                     ? place + " lacks " + RecordText.quoted(value)
                     : place + " has " + RecordText.quoted(value) + " " + times(count) + ", and " + times(usualCount)
                             + " without faults";
+        }
+    }
+
+    /** A place has more or fewer values of one form. These values differ only in words that each run generates anew, such as ids. */
+    record Similar(Place place, String example, long count, long usualCount) implements Difference {
+        @Override
+        public Harm harm() {
+            return count > usualCount ? Harm.DOUBLED : Harm.LOST;
+        }
+
+        @Override
+        public Optional<Place> site() {
+            return Optional.of(place);
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(example);
+        }
+
+        @Override
+        public String words() {
+            return place + " has " + number(count, place) + " like " + RecordText.quoted(example) + ", and "
+                    + usualCount + " without faults";
+        }
+    }
+
+    /** A place lacks the generated id that a value of its source has. */
+    record NothingFor(Place place, String value, Place source) implements Difference {
+        @Override
+        public Harm harm() {
+            return Harm.LOST;
+        }
+
+        @Override
+        public Optional<Place> site() {
+            return Optional.of(place);
+        }
+
+        @Override
+        public List<String> values() {
+            return List.of(value);
+        }
+
+        @Override
+        public String words() {
+            return place + " has nothing for " + RecordText.quoted(value) + " of " + source;
         }
     }
 

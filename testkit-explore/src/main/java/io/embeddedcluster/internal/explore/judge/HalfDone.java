@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,12 +40,14 @@ final class HalfDone {
     }
 
     private final List<TestCalls> samples;
-    private final UnaryOperator<String> mask;
+    private final State state;
+    private final Mask mask;
     private final Tally own;
     private final Set<Place> readPlaces;
 
     private HalfDone(List<TestCalls> samples, State state) {
         this.samples = samples;
+        this.state = state;
         mask = Mask.of(samples.stream()
                 .map(sample -> places(sample)
                         .flatMap(place -> Stream.concat(place.getKey().names(), place.getValue().values().stream()))
@@ -110,6 +111,16 @@ final class HalfDone {
             }
         });
         return tally;
+    }
+
+    /** {@return a real value for an item, from this run if it has such a value} */
+    private String example(Item item) {
+        return Stream.concat(state.places().entrySet().stream(), places(samples.getFirst()))
+                .filter(place -> place.getKey().renamed(mask).equals(item.place()))
+                .flatMap(place -> place.getValue().values().reversed().stream())
+                .filter(value -> mask.apply(value).equals(item.value()))
+                .findFirst()
+                .orElse(UNKNOWN);
     }
 
     private Optional<Difference.Decisive> difference() {
@@ -184,7 +195,9 @@ final class HalfDone {
         }
 
         private HalfOfCall.Part part(Item item, Tally earlier, Tally later) {
-            return new HalfOfCall.Part(item.place(), item.value(), later.count(item) > earlier.count(item));
+            String value = example(item);
+            return new HalfOfCall.Part(
+                    item.place(), value, mask.varies(value), later.count(item) > earlier.count(item));
         }
     }
 }

@@ -17,11 +17,14 @@ public record HalfOfCall(String call, Part done, Part missing) implements Differ
      * One change that the whole call makes.
      *
      * @param value empty if the testkit does not know it
+     * @param isExample whether each run has the value in another form, as with a generated id
      * @param isAdded false if the call removes the value
      */
-    public record Part(Place place, String value, boolean isAdded) implements Serializable {
+    public record Part(Place place, String value, boolean isExample, boolean isAdded) implements Serializable {
         private String shownValue() {
-            return value.isEmpty() ? "a value of this call" : RecordText.quoted(value);
+            return value.isEmpty()
+                    ? "a value of this call"
+                    : (isExample ? "a value like " : "") + RecordText.quoted(value);
         }
 
         private String signature() {

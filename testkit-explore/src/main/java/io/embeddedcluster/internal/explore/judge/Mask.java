@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import io.embeddedcluster.internal.history.RecordText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -8,49 +7,52 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Hides the words that differ between the runs without faults, such as ids and times. */
-final class Mask {
+/** Hides the words that differ between the runs without faults, such as ids and times. A masked value serves only to compare. */
+final class Mask implements UnaryOperator<String> {
 
-    private static final Pattern WORD = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+|[\\p{L}\\p{N}]+");
+    /** A time or a UUID is one word, because the first parts of two such values are equal only for a while. */
+    private static final Pattern WORD = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\d[T ][\\d:.]+|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|[\\p{L}\\p{N}]+");
 
-    private Mask() {}
+    private final List<Set<String>> wordsOfSamples;
 
-    /** {@return a function that writes a star for each word that one of the samples lacks} If all samples have the same words, it hides nothing. */
-    static UnaryOperator<String> of(List<? extends Collection<String>> samples) {
+    private Mask(List<Set<String>> wordsOfSamples) {
+        this.wordsOfSamples = wordsOfSamples;
+    }
+
+    /** {@return a mask that hides each word that one of the samples lacks} If all samples have the same words, it hides nothing. */
+    static Mask of(List<? extends Collection<String>> samples) {
         List<Set<String>> words = samples.stream()
-                .map(texts -> texts.stream()
-                        .flatMap(text -> WORD.matcher(text).results())
-                        .map(MatchResult::group)
-                        .collect(Collectors.toSet()))
+                .map(texts -> texts.stream().flatMap(Mask::words).collect(Collectors.toSet()))
                 .distinct()
                 .toList();
-        return words.size() <= 1
-                ? UnaryOperator.identity()
-                : text -> WORD.matcher(text)
-                        .replaceAll(word ->
-                                words.stream().allMatch(known -> known.contains(word.group())) ? word.group() : "*");
+        return new Mask(words.size() <= 1 ? List.of() : words);
     }
 
-    /** {@return a masked text for a reader, with one star for each hidden id} */
-    static String readable(String masked) {
-        return masked.replaceAll("\\*(-\\*)+", "*");
+    private static Stream<String> words(String text) {
+        return WORD.matcher(text).results().map(MatchResult::group);
     }
 
-    /**
-     * Returns an unusual value for a reader. A mask hides each new word, also the word that is wrong. So this text keeps only the masked cells that the
-     * usual value has too.
-     */
-    static String besideUsual(String value, String masked, String usual) {
-        List<String> cells = RecordText.fields(value);
-        List<String> maskedCells = RecordText.fields(masked);
-        List<String> usualCells = RecordText.fields(usual);
-        return cells.size() != usualCells.size() || cells.size() != maskedCells.size()
-                ? value
-                : RecordText.joined(IntStream.range(0, cells.size())
-                        .mapToObj(index -> maskedCells.get(index).equals(usualCells.get(index))
-                                ? readable(usualCells.get(index))
-                                : cells.get(index)));
+    /** {@return a text with a star for each hidden word} */
+    @Override
+    public String apply(String text) {
+        return wordsOfSamples.isEmpty()
+                ? text
+                : WORD.matcher(text).replaceAll(word -> hides(word.group()) ? "*" : word.group());
+    }
+
+    Stream<String> hiddenWords(String text) {
+        return words(text).filter(this::hides);
+    }
+
+    /** {@return whether each run has this value in another form} */
+    boolean varies(String text) {
+        return hiddenWords(text).findAny().isPresent();
+    }
+
+    private boolean hides(String word) {
+        return wordsOfSamples.stream().anyMatch(known -> !known.contains(word));
     }
 }

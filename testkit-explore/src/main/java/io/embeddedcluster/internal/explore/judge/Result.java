@@ -47,6 +47,16 @@ public sealed interface Result permits Judgment, SetAside, Unjudged {
         return category() == Category.VIOLATION || category() == Category.DEADLINE;
     }
 
+    /** {@return whether the test has failed, and the testkit can neither blame nor clear the application} */
+    default boolean isUndecided() {
+        return switch (this) {
+            case Judgment.NO_WITNESS, Judgment.JUDGED_EARLY, Judgment.DIVERTED, Judgment.FLAKY -> true;
+            case SetAside.NOT_REPEATED, SetAside.POSTPONED, SetAside.NOT_IN_REAL_TIME -> true;
+            case Unjudged.FAULT_LASTED, Unjudged.UNKNOWN -> true;
+            default -> false;
+        };
+    }
+
     /** {@return whether the case has passed or failed for certain} */
     default boolean isJudged() {
         return category() != Category.UNKNOWN && category() != Category.NOT_TRIED;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -53,6 +52,11 @@ public record UsualState(List<State> samples) {
                         .filter(each -> each.harm() != Harm.LOST || !excused.contains(place)))
                 .sorted(Comparator.comparing(Difference::harm))
                 .limit(MOST_DIFFERENCES)
+                .map(each -> each instanceof Difference.Similar similar && similar.harm() == Harm.LOST
+                        ? new GeneratedIds(usual, own)
+                                .missingIn(similar.place())
+                                .orElse(each)
+                        : each)
                 .toList();
     }
 
@@ -110,8 +114,7 @@ public record UsualState(List<State> samples) {
                 own.waitingCount() > 0 && usual.stream().allMatch(sample -> sample.waitingCount() == 0)
                         ? Stream.of(new Difference.Waiting(place, own.waitingCount()))
                         : Stream.empty();
-        UnaryOperator<String> mask =
-                Mask.of(usual.stream().map(Contents::values).toList());
+        Mask mask = Mask.of(usual.stream().map(Contents::values).toList());
         List<Map<String, Long>> copies =
                 usual.stream().map(sample -> copies(sample, mask)).distinct().toList();
         boolean hasValues = own.hasValues() && usual.stream().allMatch(Contents::hasValues) && copies.size() == 1;
@@ -119,7 +122,7 @@ public record UsualState(List<State> samples) {
         boolean hasItsShare = dueCount < usualCount
                 && (hasValues ? commonCount(copies(own, mask), copies.get(0)) : own.count()) >= dueCount;
         Stream<Difference> ofData =
-                hasValues ? ofValues(place, own, mask, copies.get(0)) : ofCounts(place, own, usualCount);
+                hasValues ? ofValues(place, own, usual.get(0), mask) : ofCounts(place, own, usualCount);
         return Stream.concat(ofData.filter(each -> !hasItsShare || each.harm() == Harm.DOUBLED), stuck);
     }
 
@@ -140,27 +143,49 @@ public record UsualState(List<State> samples) {
         return own.count() == usual ? Stream.empty() : Stream.of(new Difference.Count(harm, place, own.count(), usual));
     }
 
-    private static Stream<Difference> ofValues(
-            Place place, Contents contents, UnaryOperator<String> mask, Map<String, Long> usual) {
-        Map<String, Long> own = copies(contents, mask);
-        Function<String, Difference> often = value -> new Difference.Copies(
-                place, Mask.readable(value), own.getOrDefault(value, 0L), usual.getOrDefault(value, 0L));
-        Optional<String> doubled = usual.keySet().stream()
-                .filter(value -> own.getOrDefault(value, 0L) > usual.getOrDefault(value, 0L))
-                .findFirst();
-        List<String> lost = usual.keySet().stream()
-                .filter(value -> own.getOrDefault(value, 0L) < usual.getOrDefault(value, 0L))
+    private static Stream<Difference> ofValues(Place place, Contents contents, Contents sample, Mask mask) {
+        Map<String, List<String>> own = byForm(contents, mask);
+        Map<String, List<String>> usual = byForm(sample, mask);
+        List<Difference> ofNumbers = usual.entrySet().stream()
+                .flatMap(form -> ofForm(place, own.getOrDefault(form.getKey(), List.of()), form.getValue(), mask))
                 .toList();
+        List<Difference> lost =
+                ofNumbers.stream().filter(each -> each.harm() == Harm.LOST).toList();
+        Stream<String> lostInSample = usual.entrySet().stream()
+                .filter(form -> own.getOrDefault(form.getKey(), List.of()).size()
+                        < form.getValue().size())
+                .map(form -> form.getValue().getFirst());
         Optional<Difference> wrong = contents.values().stream()
                 .filter(value -> !usual.containsKey(mask.apply(value)))
                 .findFirst()
-                .map(value -> Words.nearest(value, lost.stream())
-                        .<Difference>map(right -> new Difference.OtherValue(
-                                place, Mask.besideUsual(value, mask.apply(value), right), Mask.readable(right)))
+                .map(value -> Words.nearest(value, lostInSample)
+                        .<Difference>map(right -> new Difference.OtherValue(place, value, right))
                         .orElseGet(() -> new Difference.Copies(
                                 place, value, Collections.frequency(contents.values(), value), 0)));
         return Stream.concat(
-                doubled.map(often).stream(),
-                wrong.or(() -> lost.stream().findFirst().map(often)).stream());
+                ofNumbers.stream().filter(each -> each.harm() == Harm.DOUBLED).limit(1),
+                wrong.or(() -> lost.stream().findFirst()).stream());
+    }
+
+    /** {@return the values by their masked form} */
+    private static Map<String, List<String>> byForm(Contents contents, Mask mask) {
+        return contents.values().stream().collect(Collectors.groupingBy(mask, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** Compares the numbers of the values that have one masked form. */
+    private static Stream<Difference> ofForm(Place place, List<String> own, List<String> usual, Mask mask) {
+        if (own.size() == usual.size()) {
+            return Stream.empty();
+        }
+        if (!mask.varies(usual.getFirst())) {
+            return Stream.of(new Difference.Copies(place, usual.getFirst(), own.size(), usual.size()));
+        }
+        boolean isEachOnce = Set.copyOf(usual).size() == usual.size();
+        return Stream.of(own.stream()
+                .filter(value -> isEachOnce && own.size() > usual.size() && Collections.frequency(own, value) > 1)
+                .findFirst()
+                .<Difference>map(value -> new Difference.Copies(place, value, Collections.frequency(own, value), 1))
+                .orElseGet(() -> new Difference.Similar(
+                        place, (own.isEmpty() ? usual : own).getLast(), own.size(), usual.size())));
     }
 }

@@ -55,7 +55,7 @@ public final class BaselineRun extends Run {
     public static final String NAME = "without faults";
 
     private static final String FLAKY =
-            "The test fails now and then without any fault (expected: a test that always passes without an exploration; wait for conditions, not for times).";
+            "The test fails now and then without any fault. The cause can be a race of the application, or a test that waits for a time and not for a condition.";
 
     private static final String FAILING =
             "The test fails without any fault (expected: a test that passes without an exploration).";

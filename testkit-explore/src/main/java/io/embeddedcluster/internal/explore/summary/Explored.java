@@ -75,7 +75,8 @@ public final class Explored {
     private static Explored notAtAll(
             ExplorationSpec spec, String obstacle, List<Summary.Row> rows, boolean needsMending) {
         return new Explored(
-                new Summary(spec.test(), spec.shard(), 0, Duration.ZERO, rows, obstacle, List.of(), List.of(), false),
+                new Summary(
+                        spec.test(), spec.shard(), 0, Duration.ZERO, rows, obstacle, "", List.of(), List.of(), false),
                 new CasePictures(Picture.NONE),
                 Map.of(),
                 Optional.empty(),
@@ -98,6 +99,7 @@ public final class Explored {
                         summary.time(),
                         summary.rows(),
                         summary.obstacle(),
+                        summary.flakiness(),
                         summary.remarks(),
                         summary.untriedKinds(),
                         true),

@@ -57,6 +57,11 @@ public final class Merger {
                 withEachBugOnce(parts),
                 hasExplored ? "" : hindered.stream().findFirst().orElse(first).obstacle(),
                 parts.stream()
+                        .filter(Summary::isFlaky)
+                        .findFirst()
+                        .orElse(first)
+                        .flakiness(),
+                parts.stream()
                         .flatMap(part -> part.remarks().stream())
                         .distinct()
                         .toList(),

@@ -20,9 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +29,7 @@ import java.util.stream.Stream;
  * Says what an exploration has tried.
  *
  * @param obstacle why the test was not explored; empty if it was
+ * @param flakiness the line that reports a test that fails by chance without any fault; empty for another test
  * @param remarks one sentence each, such as why the runs have followed one another
  * @param untriedKinds the kinds of faults that the test gives no chance, each with its reason
  * @param isBySwitch whether the switch has explored the test, which has not asked for it
@@ -41,6 +41,7 @@ public record Summary(
         Duration time,
         List<Row> rows,
         String obstacle,
+        String flakiness,
         List<String> remarks,
         List<String> untriedKinds,
         boolean isBySwitch) {
@@ -57,6 +58,7 @@ public record Summary(
     /** The sentences lose their secrets and their control characters. */
     public Summary {
         obstacle = Shown.text(obstacle);
+        flakiness = Shown.line(flakiness);
         remarks = remarks.stream().map(Shown::text).toList();
         untriedKinds = untriedKinds.stream().map(Shown::line).toList();
     }
@@ -104,6 +106,9 @@ public record Summary(
 
     /** {@return why the exploration fails a build although it has no such find} One shard may lack a judged case, because {@code merge} sees all of them. */
     public Optional<String> complaint(Failures failures) {
+        if (isFlaky() && failures.has(Judgment.VIOLATION)) {
+            return Optional.of(flakiness);
+        }
         if (failures.hasUnexplored()
                 && !isPostponed()
                 && (!obstacle.isEmpty() || (isWithoutResult() && shard.equals(Shard.WHOLE)))) {
@@ -175,7 +180,7 @@ public record Summary(
     }
 
     private static String counts(List<Row> some) {
-        return byResult(some).entrySet().stream()
+        return CaseTable.byResult(some).entrySet().stream()
                 .map(each -> each.getKey().words() + " (" + each.getValue().size() + ")")
                 .collect(Collectors.joining("; "));
     }
@@ -212,19 +217,68 @@ public record Summary(
         return "Exploration of " + Shown.line(test) + (shard.equals(Shard.WHOLE) ? "" : ", shard " + shard) + ": ";
     }
 
-    /** {@return what the exploration has found, as one short sentence that begins in lower case} */
+    /** {@return what the exploration has found, in sentences that begin in lower case} */
     public String verdict() {
-        if (!obstacle.isEmpty() || isWithoutResult()) {
-            return obstacle.isEmpty() ? "no case could be judged." : "not explored.";
+        return verdict(findsWithHarms());
+    }
+
+    private String verdict(String ofFinds) {
+        if (!obstacle.isEmpty()) {
+            return "not explored.";
         }
-        String harms = finds().flatMap(find -> FindText.kindOf(find.failure()).stream())
-                .distinct()
-                .map(FindKind::word)
+        if (isWithoutResult() && !isFlaky()) {
+            return "no case could be judged." + furtherUndecided();
+        }
+        return hasBug()
+                ? ofFinds + furtherUndecided()
+                : undecided().map("undecided: "::concat).orElse(ofFinds);
+    }
+
+    private String furtherUndecided() {
+        return undecided().map(" Undecided: "::concat).orElse("");
+    }
+
+    private String findsWithHarms() {
+        if (tally().bugCount() == 0) {
+            return hasBug() ? "only bugs that other tests have shown." : "no bug.";
+        }
+        String harms = Stream.concat(
+                        finds().flatMap(find -> FindText.kindOf(find.failure()).stream())
+                                .distinct()
+                                .map(FindKind::word),
+                        isFlaky() ? Stream.of("flaky") : Stream.empty())
                 .collect(Collectors.joining(", "));
-        if (count(Result::isFind) == 0) {
-            return count(Result::showsBug) == 0 ? "no bug." : "only bugs that other tests have shown.";
-        }
-        return number(count(Result::isFind), "bug") + (harms.isEmpty() ? "" : " (" + harms + ")") + ".";
+        return number(tally().bugCount(), "bug") + (harms.isEmpty() ? "" : " (" + harms + ")") + ".";
+    }
+
+    private boolean hasBug() {
+        return isFlaky() || count(Result::showsBug) > 0;
+    }
+
+    /** {@return whether the test fails by chance without any fault} */
+    public boolean isFlaky() {
+        return !flakiness.isEmpty();
+    }
+
+    /** {@return the numbers of the bugs and of the undecided cases} */
+    public Tally tally() {
+        return new Tally(
+                count(Result::isFind) + (isFlaky() ? 1 : 0), undecidedRows().count());
+    }
+
+    /** {@return the number of the {@linkplain Result#isUndecided undecided} cases, and the first of their failures} */
+    public Optional<String> undecided() {
+        long count = undecidedRows().count();
+        return undecidedRows()
+                .min(Comparator.comparing(row -> row.failure().isEmpty()))
+                .map(row -> number(count, "case") + (count == 1 ? " fails" : " fail")
+                        + ", and the testkit cannot tell why. After " + Shown.line(row.name()) + ": "
+                        + (row.failure().isEmpty() ? row.result().words() : Shown.line(row.failure())));
+    }
+
+    private Stream<Row> undecidedRows() {
+        return rows.stream()
+                .filter(row -> row.result().isUndecided() && !(isFlaky() && row.result() == Judgment.FLAKY));
     }
 
     /** {@return the first case of each bug} */
@@ -233,12 +287,21 @@ public record Summary(
     }
 
     private String sums() {
-        long acceptedCount = count(Result.Category.ACCEPTED);
-        return number(rows.size(), "case") + " in " + time.toSeconds() + " s: "
-                + count(Result.Category.PASSED) + " passed, "
-                + count(Result::showsBug) + " with a bug, "
+        return number(rows.size(), "case") + " in " + time.toSeconds() + " s: " + byCategory(List.of(this));
+    }
+
+    /** {@return how many cases of some explorations have each class of result} */
+    public static String byCategory(List<Summary> summaries) {
+        ToLongFunction<Predicate<Result>> count = isCounted ->
+                summaries.stream().mapToLong(each -> each.count(isCounted)).sum();
+        ToLongFunction<Result.Category> ofCategory =
+                category -> count.applyAsLong(result -> result.category() == category);
+        long acceptedCount = ofCategory.applyAsLong(Result.Category.ACCEPTED);
+        return ofCategory.applyAsLong(Result.Category.PASSED) + " passed, "
+                + count.applyAsLong(Result::showsBug) + " with a bug, "
                 + (acceptedCount == 0 ? "" : acceptedCount + " accepted, ")
-                + count(Result.Category.UNKNOWN) + " not judged, " + count(Result.Category.NOT_TRIED) + " not tried.";
+                + ofCategory.applyAsLong(Result.Category.UNKNOWN) + " not judged, "
+                + ofCategory.applyAsLong(Result.Category.NOT_TRIED) + " not tried.";
     }
 
     /** {@return the moments whose cases have all been left for a later build} */
@@ -263,33 +326,14 @@ public record Summary(
 
     /** {@return the line with which a program ends} Scripts read it. */
     public String lastLine() {
-        long findCount = count(Result::isFind);
-        if (!obstacle.isEmpty() || isWithoutResult()) {
-            return "Result: " + verdict();
-        }
-        String none = rows.stream().anyMatch(row -> row.result().showsBug()) ? "only finds of other tests" : "no find";
-        return "Result: " + (findCount == 0 ? none : number(findCount, "find")) + "." + openFailures();
+        long findCount = tally().bugCount();
+        String none = hasBug() ? "only finds of other tests" : "no find";
+        return "Result: " + verdict((findCount == 0 ? none : number(findCount, "find")) + ".");
     }
 
     /** {@return the head of the exploration on a page} */
     public String headline() {
-        return FindText.sentence(verdict()) + (isWithoutResult() ? "" : openFailures());
-    }
-
-    private String openFailures() {
-        return openFailureCount() == 0
-                ? ""
-                : " The test has failed in " + number(openFailureCount(), "case") + " that could not be judged.";
-    }
-
-    /** {@return in how many cases the test has failed after a fault, and the testkit can neither blame nor clear the application} */
-    private long openFailureCount() {
-        return rows.stream()
-                .filter(row -> row.result() == Judgment.NO_WITNESS
-                        || row.result() == SetAside.POSTPONED
-                        || row.result() == Unjudged.FAULT_LASTED
-                        || row.result() == Judgment.JUDGED_EARLY)
-                .count();
+        return Character.toUpperCase(verdict().charAt(0)) + verdict().substring(1);
     }
 
     private long count(Result.Category category) {
@@ -326,7 +370,7 @@ public record Summary(
             return title() + "not explored, because " + obstacle + "\n";
         }
         List<String> lines = new ArrayList<>(List.of(title() + verdict(), sums()));
-        byResult(rows).forEach((result, some) -> {
+        CaseTable.byResult(rows).forEach((result, some) -> {
             if (result.category() == Result.Category.UNKNOWN) {
                 lines.add("  " + some.size() + " not judged: " + result.words());
             } else if (result == Unjudged.SPARED) {
@@ -345,6 +389,9 @@ public record Summary(
         if (withFinds) {
             finds().forEach(row -> lines.add(entry(row)));
         }
+        if (isFlaky()) {
+            lines.add(flakiness);
+        }
         lines.addAll(unjudgedFailures());
         lines.addAll(notes().stream().limit(MOST_NOTES).toList());
         return String.join("\n", lines) + "\n";
@@ -356,43 +403,6 @@ public record Summary(
     }
 
     private String table() {
-        if (!obstacle.isEmpty()) {
-            return "";
-        }
-        List<String> lines = new ArrayList<>();
-        rows.stream()
-                .collect(Collectors.groupingBy(Row::moment, LinkedHashMap::new, Collectors.toList()))
-                .forEach((moment, ofMoment) -> {
-                    lines.add(moment);
-                    byWords(ofMoment).forEach((words, some) -> lines.add("  " + words + ": " + faults(some)));
-                });
-        return lines.stream().map(line -> Shown.line(line) + "\n").collect(Collectors.joining());
-    }
-
-    private static Map<String, List<Row>> byWords(List<Row> some) {
-        return byResult(some).values().stream()
-                .flatMap(List::stream)
-                .collect(Collectors.groupingBy(row -> row.result().words(), LinkedHashMap::new, Collectors.toList()));
-    }
-
-    private static Map<Result, List<Row>> byResult(List<Row> some) {
-        return some.stream()
-                .collect(Collectors.groupingBy(
-                        Row::result,
-                        () -> new TreeMap<>(Comparator.comparingInt(Result.all()::indexOf)),
-                        Collectors.toList()));
-    }
-
-    /** {@return each fault with the numbers of its calls, as in {@code lose-answer [1, 3]}} */
-    private static String faults(List<Row> some) {
-        return some.stream()
-                .collect(Collectors.groupingBy(
-                        Row::faults,
-                        LinkedHashMap::new,
-                        Collectors.mapping(row -> row.aims().get(0).call(), Collectors.toCollection(TreeSet::new))))
-                .entrySet()
-                .stream()
-                .map(fault -> fault.getKey() + " " + fault.getValue())
-                .collect(Collectors.joining(", "));
+        return obstacle.isEmpty() ? CaseTable.of(rows) : "";
     }
 }

@@ -48,6 +48,9 @@ public final class SummaryFile {
         if (!summary.obstacle().isEmpty()) {
             all.addProperty("obstacle", summary.obstacle());
         }
+        if (summary.isFlaky()) {
+            all.addProperty("flaky", summary.flakiness());
+        }
         addTexts(all, "remarks", summary.remarks());
         addTexts(all, "untriedKinds", summary.untriedKinds());
         if (summary.isBySwitch()) {
@@ -153,6 +156,7 @@ public final class SummaryFile {
                     Duration.ofMillis(field(all, "millis").getAsLong()),
                     objects(all, "cases").map(SummaryFile::row).toList(),
                     all.has("obstacle") ? field(all, "obstacle").getAsString() : "",
+                    all.has("flaky") ? field(all, "flaky").getAsString() : "",
                     texts(all, "remarks"),
                     texts(all, "untriedKinds"),
                     all.has("bySwitch") && field(all, "bySwitch").getAsBoolean());

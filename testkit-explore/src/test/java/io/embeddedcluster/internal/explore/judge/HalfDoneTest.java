@@ -74,6 +74,16 @@ class HalfDoneTest {
     }
 
     @Test
+    void generatedIdIsShownAndNotMasked() {
+        assertThat(find(
+                        state("table orders=hat c3"),
+                        calls("", "table orders=hat a1; topic placed=hat"),
+                        calls("", "table orders=hat b2; topic placed=hat")))
+                .contains(
+                        "Shop.place has failed. Table orders has a value like \"hat c3\", but topic placed lacks \"hat\"");
+    }
+
+    @Test
     void firstOfTwoUpdatesIsHalfDone() {
         TestCalls transfer = calls("table orders=ann 100,bob 100", "table orders=ann 90,bob 110");
 

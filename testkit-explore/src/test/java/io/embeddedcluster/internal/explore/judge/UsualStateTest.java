@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.record.State.Contents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -37,7 +38,9 @@ class UsualStateTest {
             coat hat | hat coat | hat           | table t lacks "coat" (lost)
             900      | 900      | 890           | table t has "890", and "900" without faults (wrong)
             coat:17  | coat:28  | coat:39       | ''
-            coat:17  | coat:28  | coat:3 coat:4 | table t has "coat:*" twice, and once without faults (doubled)
+            coat:17  | coat:28  | coat:3 coat:4 | table t has 2 values like "coat:4", and 1 without faults (doubled)
+            c:1 c:2  | c:3 c:4  | c:5 c:6 c:5   | table t has "c:5" twice, and once without faults (doubled)
+            c:1 c:2  | c:3 c:4  | c:5           | table t has 1 value like "c:5", and 2 without faults (lost)
             a:1 b:2  | a:2 b:1  | a:3 b:1       | ''
             a:1 b:2  | a:2 b:1  | a:1           | table t has 1 value, and 2 without faults (lost)
             up       | up up    | up up up      | ''
@@ -103,7 +106,33 @@ class UsualStateTest {
                         table.apply(List.of("free, 0, a1-b1", "plan, 10, a2-b2")),
                         table.apply(List.of("free, 0, a3-b3", "plan, 10, a4-b4")),
                         table.apply(List.of("plan, 99, a5-b5"))))
-                .isEqualTo("table t has \"plan, 99, *\", and \"plan, 10, *\" without faults (wrong)");
+                .isEqualTo("table t has \"plan, 99, a5-b5\", and \"plan, 10, a2-b2\" without faults (wrong)");
+    }
+
+    @Test
+    void lostValueIsNamedByTheIdThatItsSourceHasInThisRun() {
+        BiFunction<String, String, State> shop = (orders, rows) -> new State(
+                Map.of(
+                        Place.topic("clicks"), Contents.of(List.of("home")),
+                        Place.topic("orders"), Contents.of(List.of(orders.split(" "))),
+                        RecordBuilder.table("t"), Contents.of(List.of(rows.split(" ")))),
+                true);
+
+        assertThat(compare(
+                        shop.apply("c-a1 c-a2", "a1:sent a2:sent"),
+                        shop.apply("c-b1 c-b2", "b1:sent b2:sent"),
+                        shop.apply("c-c1 c-c2", "c2:sent")))
+                .isEqualTo("table t has nothing for \"c-c1\" of topic orders (lost)");
+    }
+
+    /** Such a UUID begins with its time. */
+    @Test
+    void laterUuidOfVersion7IsNoDifference() {
+        assertThat(compare(
+                        table("01923a4b-1000-7abc-8123-0123456789ab"),
+                        table("01923a4b-2000-7def-9456-123456789abc"),
+                        table("01923a4c-3000-7123-a789-23456789abcd")))
+                .isEmpty();
     }
 
     @Test

@@ -125,13 +125,25 @@ class SummaryFileTest {
     void eachResultComesBackAndHasANameThatTheFirstReadersKnow(Result result) throws IOException {
         Summary.Row row = new Summary.Row(
                 "case", List.of(new ArmedFault.Aim("SET", 1, "outage")), result, "", List.of("a note"), "line 7", 0);
-        Summary summary =
-                new Summary("test", Shard.WHOLE, 3, Duration.ZERO, List.of(row), "", List.of(), List.of("kills"), true);
+        Summary summary = new Summary(
+                "test", Shard.WHOLE, 3, Duration.ZERO, List.of(row), "", "", List.of(), List.of("kills"), true);
 
         assertThat(read(SummaryFile.json(summary))).isEqualTo(summary);
         assertThat(SummaryFile.json(summary))
                 .containsPattern(
                         "\"result\": \"(PASSED|FOUND|SAME_FAILURE|NOT_REPEATED|REACHED_THE_TEST|JUDGED_EARLY|UNKNOWN|NOT_REACHED|NOT_TRIED|SPARED)\"");
+    }
+
+    @Test
+    void flakyTestOfOneShardFailsTheMergedExploration() throws IOException {
+        String passed = VERSION_1.replace("FOUND", "PASSED");
+        Summary flaky = read(passed.replace("\"2/2\"", "\"2/2\", \"flaky\": \"FLAKY  It fails.\""));
+        Summary whole = Merger.merge(List.of(read(SummaryFile.json(flaky)), read(passed.replace("2/2", "1/2"))))
+                .getFirst();
+
+        assertThat(whole.verdict()).startsWith("1 bug (flaky).");
+        assertThat(whole.complaint(Failures.DEFAULT)).contains("FLAKY  It fails.");
+        assertThat(whole.complaint(Failures.parse("none"))).isEmpty();
     }
 
     @Test

@@ -380,7 +380,7 @@ class ExploreCommandTest {
 
         assertThat(result.output())
                 .contains("1 passed, 0 with a bug, 2 not judged", "there is no --application")
-                .endsWith("The test has failed in 2 cases that could not be judged.\n");
+                .contains("\nResult: undecided: 2 cases fail, and the testkit cannot tell why. After ");
         assertThat(result.status()).isZero();
         assertThat(program(List.of("merge", "--fail", "unknown", folder.toString()))
                         .status())

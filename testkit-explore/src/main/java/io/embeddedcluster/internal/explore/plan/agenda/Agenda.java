@@ -79,11 +79,6 @@ public final class Agenda {
         return planned.isEmpty() && (hasFind || (onErrorPaths.isEmpty() && further.isEmpty()));
     }
 
-    /** {@return the number of the cases of the plan that wait} */
-    public int plannedCount() {
-        return planned.size();
-    }
-
     /** {@return the number of the cases beyond the plan that wait} */
     public int furtherCount() {
         return onErrorPaths.size() + further.size();

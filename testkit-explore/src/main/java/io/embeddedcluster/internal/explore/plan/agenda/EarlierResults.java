@@ -111,6 +111,11 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
                 ended.result() == Unjudged.NOT_TRIED ? triedAgo(planned.name()) : 0);
     }
 
+    /** {@return whether an earlier build has tried a case} */
+    public boolean haveTried(Case planned) {
+        return triedAgo(planned.name()) > 0;
+    }
+
     /** {@return how many explorations before the present one the case was tried last; 0 if it was never tried} */
     private int triedAgo(String name) {
         Summary.Row row = rows.get(name);

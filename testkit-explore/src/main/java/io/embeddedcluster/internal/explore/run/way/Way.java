@@ -141,6 +141,12 @@ public final class Way {
                 .orElse(jvms.own());
     }
 
+    /** {@return what executes the next run with the real clock, and in a new worker if this way has workers} No run must be open. */
+    public Runner freshRunner() {
+        home.ifPresent(Workers::discard);
+        return home.map(workers -> workers.runner(false)).orElse(runner);
+    }
+
     /** No other run must disturb a run whose failure the user sees. */
     private void makeRoomForOwnJvm() {
         jvms.runs().awaitAll();

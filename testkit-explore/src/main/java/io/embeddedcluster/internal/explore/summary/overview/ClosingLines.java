@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.explain.FindText;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.explore.summary.Tally;
 import io.embeddedcluster.internal.text.Shown;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 /** The block with which a build ends: what its explorations have judged, and which tests they have left out. */
 record ClosingLines(List<Summary> summaries) {
 
-    /** {@return one line with the sums, one line for each bug, one line for all tests with the same reason, and a hint if the time was too short} */
+    /** {@return one line with the sums, one line for each bug and for each undecided test, one line for all tests with the same reason, and a hint if the time was too short} */
     List<String> lines() {
         Map<String, List<String>> byReason = new LinkedHashMap<>();
         summaries.forEach(summary -> summary.whyUnexplored()
@@ -27,6 +28,11 @@ record ClosingLines(List<Summary> summaries) {
         summaries.forEach(summary -> summary.finds()
                 .forEach(find ->
                         lines.add("Bug of " + OverviewMarkup.name(summary) + ": " + FindText.harm(find.failure()))));
+        summaries.stream()
+                .filter(Summary::isFlaky)
+                .forEach(summary -> lines.add("Bug of " + OverviewMarkup.name(summary) + ": " + summary.flakiness()));
+        summaries.forEach(summary -> summary.undecided()
+                .ifPresent(failure -> lines.add("Undecided: " + OverviewMarkup.name(summary) + ": " + failure)));
         byReason.forEach(
                 (reason, tests) -> lines.add("Not explored: " + String.join(", ", tests) + ", because " + reason));
         if (count(Unjudged.NOT_TRIED::equals) > 0 && count(Result::isFind) == 0) {
@@ -37,21 +43,12 @@ record ClosingLines(List<Summary> summaries) {
     }
 
     private String sums() {
-        long unknownCount = count(result -> result.category() == Result.Category.UNKNOWN);
-        long bugCount = count(Result::isFind);
-        return "Explored "
-                + summaries.stream()
-                        .filter(summary -> !summary.isWithoutResult())
-                        .count() + " of " + number(summaries.size(), "test")
-                + " in "
-                + summaries.stream()
-                        .map(Summary::time)
-                        .reduce(Duration.ZERO, Duration::plus)
-                        .toSeconds() + " s: "
-                + (bugCount == 0 ? "no bug in " : number(bugCount, "bug") + ", in " + count(Result::showsBug) + " of ")
-                + number(count(Result::isJudged), "judged case") + ". "
-                + number(unknownCount, "case") + (unknownCount == 1 ? " was" : " were") + " not judged, and "
-                + count(result -> result.category() == Result.Category.NOT_TRIED) + " not tried.";
+        long exploredCount =
+                summaries.stream().filter(summary -> !summary.isWithoutResult()).count();
+        Duration time = summaries.stream().map(Summary::time).reduce(Duration.ZERO, Duration::plus);
+        return "Explored " + exploredCount + " of " + number(summaries.size(), "test") + " in " + time.toSeconds()
+                + " s: " + Tally.of(summaries).words() + ". " + number(count(_ -> true), "case") + ": "
+                + Summary.byCategory(summaries);
     }
 
     private long count(Predicate<Result> isCounted) {

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Result.Category;
 import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.explore.summary.Tally;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.text.Shown;
 import java.util.Comparator;
@@ -41,16 +42,15 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     String html() {
         List<Summary> all = overview.summaries().stream()
-                .sorted(Comparator.comparing((Summary summary) -> summary.count(Result::isFind) == 0)
+                .sorted(Comparator.comparing(
+                                (Summary summary) -> summary.tally().bugCount() == 0)
                         .thenComparing(summary -> !summary.obstacle().isEmpty())
                         .thenComparing(OverviewMarkup::name))
                 .toList();
-        List<String> finds = all.stream()
-                .flatMap(summary -> summary.finds().map(find -> find(summary, find)))
-                .toList();
+        List<String> finds = all.stream().flatMap(this::bugs).toList();
         long unjudgedCount = all.stream().filter(Summary::isWithoutResult).count();
         String headline = number(all.size(), "exploration") + ": "
-                + (finds.isEmpty() ? "no bug" : number(finds.size(), "bug"))
+                + Tally.of(all).words()
                 + (unjudgedCount == 0
                         ? ""
                         : ", and " + number(unjudgedCount, "exploration") + " without a judged case");
@@ -87,6 +87,12 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
         return lines.stream().limit(mostItems).map(line -> line + "\n").collect(Collectors.joining());
     }
 
+    private Stream<String> bugs(Summary summary) {
+        return Stream.concat(
+                summary.finds().map(find -> find(summary, find)),
+                summary.isFlaky() ? Stream.of("<li><b>" + escaped(summary.flakiness()) + "</b></li>") : Stream.empty());
+    }
+
     private String find(Summary summary, Summary.Row find) {
         String name = links.ofFind(summary, find)
                 .map(address -> html(new Link(find.name(), address)))
@@ -114,7 +120,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                 "td",
                 Stream.of(
                         test + gaps,
-                        summary.count(Result::isFind) == 0 ? result : "<b class=\"toned BROKEN\">" + result + "</b>",
+                        summary.tally().bugCount() == 0 ? result : "<b class=\"toned BROKEN\">" + result + "</b>",
                         summary.count(Result::isJudged) + " of "
                                 + summary.rows().size(),
                         coverage(summary, ArmedFault.Aim::moment),

@@ -52,7 +52,7 @@ class EarlierResultsTest {
         Files.writeString(
                 files().summary(Shard.WHOLE),
                 SummaryFile.json(
-                        new Summary("test", Shard.WHOLE, 0, Duration.ZERO, rows, "", List.of(), List.of(), false)));
+                        new Summary("test", Shard.WHOLE, 0, Duration.ZERO, rows, "", "", List.of(), List.of(), false)));
         return tried;
     }
 

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ClosingLinesTest {
     private static Summary summary(String test, String obstacle, Result... results) {
@@ -25,7 +27,7 @@ class ClosingLinesTest {
                         "",
                         0))
                 .toList();
-        return new Summary(test, Shard.WHOLE, 1, Duration.ofSeconds(2), rows, obstacle, List.of(), List.of(), true);
+        return new Summary(test, Shard.WHOLE, 1, Duration.ofSeconds(2), rows, obstacle, "", List.of(), List.of(), true);
     }
 
     @Test
@@ -38,10 +40,32 @@ class ClosingLinesTest {
                 summary("shop.MailTest#mails", "", Judgment.NO_WITNESS));
 
         assertThat(String.join("\n", new ClosingLines(all).lines())).startsWith("""
-Explored 2 of 5 tests in 10 s: 1 bug, in 2 of 3 judged cases. 1 case was not judged, and 1 not tried.
+Explored 2 of 5 tests in 10 s: 1 bug and 1 undecided case. 5 cases: 1 passed, 2 with a bug, 1 not judged, 1 not tried.
 Bug of CartTest#adds: LOST  Key cart lacks a coat.
+Undecided: MailTest#mails: 1 case fails, and the testkit cannot tell why. After a case: LOST  Key cart lacks a coat. | CartTest.java:7 too few
 Not explored: ReportTest#sums, ReportTest#lists, because it fails.
 Not explored: MailTest#mails, because no case could be judged: failed, and no rule shows a bug (1).""");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NO_WITNESS", "JUDGED_EARLY", "DIVERTED", "FLAKY"})
+    void failureWithoutAVerdictIsNeverNoBug(Judgment undecided) {
+        Summary summary = summary("shop.CartTest#adds", "", Judgment.PASSED, undecided);
+
+        assertThat(List.of(summary.verdict(), summary.headline(), summary.lastLine()))
+                .allSatisfy(line -> assertThat(line)
+                        .containsIgnoringCase("undecided: 1 case fails")
+                        .endsWith("CartTest.java:7 too few")
+                        .doesNotContainIgnoringCase("no bug", "no find"));
+        assertThat(new ClosingLines(List.of(summary)).lines().getFirst())
+                .startsWith("Explored 1 of 1 test in 2 s: 1 undecided case. ");
+    }
+
+    @Test
+    void failureOfTheTestsOwnCallLeavesNothingUndecided() {
+        assertThat(summary("shop.CartTest#adds", "", Judgment.PASSED, Judgment.REACHED_THE_TEST)
+                        .verdict())
+                .isEqualTo("no bug.");
     }
 
     @Test
