@@ -23,6 +23,7 @@ public record Workload<T>(List<Transaction<T>> transactions) {
     /**
      * One transaction. A consumer with {@code isolation.level=read_committed} sees either all its records or none.
      *
+     * @param <T> the application's own type for a record
      * @param records the records in their order
      * @param isCommitted whether the transaction is committed or aborted
      */
