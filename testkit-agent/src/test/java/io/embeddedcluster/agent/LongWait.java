@@ -153,6 +153,15 @@ enum LongWait implements Scenario {
             accepting.get().close();
         }
     }),
+    AFTER_A_WRITE_INTO_A_PIPE(() -> {
+        Pipe pipe = Pipe.open();
+        try (Pipe.SinkChannel sink = pipe.sink();
+                Pipe.SourceChannel _ = pipe.source()) {
+            sink.configureBlocking(false);
+            sink.write(ByteBuffer.allocate(1));
+            Thread.sleep(hour());
+        }
+    }),
     BYTES_THAT_NO_THREAD_READS(() -> {
         try (Connection connection = Connection.open()) {
             connection.client().write(ByteBuffer.allocate(1));

@@ -39,6 +39,9 @@ final class Endpoint {
 
     volatile boolean isBlocking = true;
 
+    /** The JDK reads and writes a pipe as it does a socket, but no process answers a pipe. */
+    volatile boolean isConnected;
+
     private final FileDescriptor descriptor;
     private final AtomicLong readBytes = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
@@ -116,7 +119,8 @@ final class Endpoint {
     static boolean doesOtherProcessOweAnswer() {
         long nowNanos = System.nanoTime();
         for (Endpoint end : OPEN.values()) {
-            if (end.peer == null
+            if (end.isConnected
+                    && end.peer == null
                     && ((end.isAnswerDue && !end.isRefused() && !end.isUnusedByLink())
                             || (nowNanos - end.lastReadRealNanos < REST_OF_ANSWER_NANOS && !end.hasWholeAnswer()))) {
                 return true;
@@ -162,6 +166,7 @@ final class Endpoint {
     void join(int clientPort, int serverPort, boolean isOfClient) {
         synchronized (SINGLE) {
             ports = clientPort << Short.SIZE | serverPort;
+            isConnected = true;
             isClient = isOfClient;
             isAnswerDue = isOfClient;
             Endpoint other = SINGLE.remove(ports);

@@ -89,7 +89,7 @@ public final class SocketHooks {
 
     /** A socket has begun to connect to a path. */
     public static void connected(FileDescriptor socket) {
-        Endpoint unusedIsKnownNow = Endpoint.of(socket);
+        Endpoint.of(socket).isConnected = true;
     }
 
     /** A socket is about to change its mode. */
