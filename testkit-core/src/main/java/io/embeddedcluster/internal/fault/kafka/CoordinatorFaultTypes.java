@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.ChaosTarget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,9 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
 
     private static final Predicate<String> COMMITS = FaultType.anyOf("OFFSET_COMMIT", "TXN_OFFSET_COMMIT");
     private static final Predicate<String> WORK = FaultType.anyOf("FETCH", FaultType.EFFECT);
+
+    /** A stale write does the most harm if it comes last. Without this time, it would race with the next writes of the new owner. */
+    private static final Duration LEAD_OF_NEW_OWNER = Duration.ofMillis(250);
 
     private static final String EXPELLED = "the coordinator expelled the members of the group";
     private static final String OPEN = "an open transaction";
@@ -130,6 +134,7 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
         if (!groups.isEmpty()) {
             new Heartbeats(engine).awaitNews(context, Heartbeats.membersOf(groups));
             context.awaitTakeover();
+            context.sleep(LEAD_OF_NEW_OWNER);
         }
     }
 
