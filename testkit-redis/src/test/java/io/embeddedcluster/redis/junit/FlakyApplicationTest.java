@@ -43,7 +43,7 @@ class FlakyApplicationTest {
                 .singleElement()
                 .asString()
                 .containsPattern(
-                        "FLAKY  \\S*RacingTestCase#test fails without any fault, in \\d of \\d runs: .*the work is done");
+                        "FLAKY  \\S*RacingTestCase#test fails without any fault, in \\d of \\d runs: waited 4 s until the work is done");
         assertThat(summary(results)).contains("#test: 1 bug (flaky).");
     }
 

@@ -326,7 +326,7 @@ public final class BaselineRun extends Run {
     }
 
     private Throwable failed(Throwable failure) {
-        end(Outcome.withoutResult(FailureText.beginning(failure)));
+        end(Outcome.withoutResult(isBaseline ? FailureText.beginning(failure) : FailureText.consequence(failure)));
         if (remark.isEmpty()) {
             return new Dismissal(
                     "the test has failed without a fault: " + outcome().text());
