@@ -26,11 +26,13 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** The failure of a plain test has no secret of a client, and no name in it is a command. */
 @Timeout(120)
+@Isolated("it reads the console, to which other tests print Spring's banner")
 class FailureOutputTest {
 
     private static final String LOGIN = "{\"author\":\"anna\",\"password\":\"" + SECRET + "\"}";
