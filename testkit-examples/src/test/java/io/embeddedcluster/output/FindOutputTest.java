@@ -24,12 +24,14 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** No output of an exploration has a secret or a command. */
 @Timeout(300)
+@Isolated("it reads the console, to which other tests print Spring's banner")
 @Tag("explores")
 @Tag("slow")
 class FindOutputTest {
