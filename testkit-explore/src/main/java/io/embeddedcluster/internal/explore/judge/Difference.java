@@ -9,15 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** How a run differs from the runs without faults. Rules and cures read the parts of a difference. Its {@link #words} are only for readers. */
-public sealed interface Difference extends Serializable
-        permits Difference.Count,
-                Difference.Copies,
-                Difference.Similar,
-                Difference.NothingFor,
-                Difference.OtherValue,
-                Difference.Waiting,
-                Difference.Decisive,
-                Reordering {
+public sealed interface Difference extends Serializable permits Difference.AtPlace, Difference.Decisive, Reordering {
 
     /** The kinds of differences. */
     enum Harm {
@@ -62,13 +54,19 @@ public sealed interface Difference extends Serializable
         return count + (place.hasMessages() ? " message" : " value") + (count == 1 ? "" : "s");
     }
 
-    /** A place has another number of values. The values themselves are not known, or differ in each run. */
-    record Count(Harm harm, Place place, long count, long usualCount) implements Difference {
-        @Override
-        public Optional<Place> site() {
-            return Optional.of(place);
-        }
+    /** A difference of one place. */
+    sealed interface AtPlace extends Difference {
+        /** {@return the place that differs} */
+        Place place();
 
+        @Override
+        default Optional<Place> site() {
+            return Optional.of(place());
+        }
+    }
+
+    /** A place has another number of values. The values themselves are not known, or differ in each run. */
+    record Count(Harm harm, Place place, long count, long usualCount) implements AtPlace {
         @Override
         public String words() {
             return place + " has " + number(count, place) + ", and " + usualCount + " without faults";
@@ -76,15 +74,10 @@ public sealed interface Difference extends Serializable
     }
 
     /** A place has one value more often or less often. */
-    record Copies(Place place, String value, long count, long usualCount) implements Difference {
+    record Copies(Place place, String value, long count, long usualCount) implements AtPlace {
         @Override
         public Harm harm() {
             return usualCount == 0 ? Harm.WRONG : count > usualCount ? Harm.DOUBLED : Harm.LOST;
-        }
-
-        @Override
-        public Optional<Place> site() {
-            return Optional.of(place);
         }
 
         @Override
@@ -102,15 +95,10 @@ public sealed interface Difference extends Serializable
     }
 
     /** A place has more or fewer values of one form. These values differ only in words that each run generates anew, such as ids. */
-    record Similar(Place place, String example, long count, long usualCount) implements Difference {
+    record Similar(Place place, String example, long count, long usualCount) implements AtPlace {
         @Override
         public Harm harm() {
             return count > usualCount ? Harm.DOUBLED : Harm.LOST;
-        }
-
-        @Override
-        public Optional<Place> site() {
-            return Optional.of(place);
         }
 
         @Override
@@ -126,15 +114,10 @@ public sealed interface Difference extends Serializable
     }
 
     /** A place lacks the generated id that a value of its source has. */
-    record NothingFor(Place place, String value, Place source) implements Difference {
+    record NothingFor(Place place, String value, Place source) implements AtPlace {
         @Override
         public Harm harm() {
             return Harm.LOST;
-        }
-
-        @Override
-        public Optional<Place> site() {
-            return Optional.of(place);
         }
 
         @Override
@@ -149,15 +132,10 @@ public sealed interface Difference extends Serializable
     }
 
     /** A place has an unusual value instead of a usual value. */
-    record OtherValue(Place place, String value, String usualValue) implements Difference {
+    record OtherValue(Place place, String value, String usualValue) implements AtPlace {
         @Override
         public Harm harm() {
             return Harm.WRONG;
-        }
-
-        @Override
-        public Optional<Place> site() {
-            return Optional.of(place);
         }
 
         @Override
@@ -173,15 +151,10 @@ public sealed interface Difference extends Serializable
     }
 
     /** A topic or queue has messages that no consumer has confirmed. */
-    record Waiting(Place place, long count) implements Difference {
+    record Waiting(Place place, long count) implements AtPlace {
         @Override
         public Harm harm() {
             return Harm.STUCK;
-        }
-
-        @Override
-        public Optional<Place> site() {
-            return Optional.of(place);
         }
 
         @Override
