@@ -115,9 +115,10 @@ class HttpLinkTest {
                 .isEqualTo("answer 1 o1");
     }
 
-    @Test
-    void aRepeatedDeleteFindsNothing() throws Exception {
-        world.faults().at("DELETE /orders/#").inject("lose-answer");
+    @ParameterizedTest
+    @ValueSource(strings = {"lose-answer", "close-after"})
+    void aRepeatedDeleteFindsNothing(String fault) throws Exception {
+        world.faults().at("DELETE /orders/#").inject(fault);
         assertThatIOException().isThrownBy(() -> send(request("DELETE", "/orders/o2", "")));
 
         assertThat(send(request("DELETE", "/orders/o2", "")).statusCode()).isEqualTo(404);

@@ -241,20 +241,26 @@ class WaitsUntilRestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, bug", "true, passed"})
-    void lateWorkOfTheLastRoundIsJudged(boolean isMended, String result) {
+    @CsvSource({"false, false, bug", "true, false, passed", "true, true, passed"})
+    void lateWorkOfTheLastRoundIsJudged(boolean isMended, boolean isBusy, String result) {
         assertThat(summary(run(
                         LoopTestCase.class,
                         ONLY_WARN,
                         ONLY_LOST_REQUESTS + ",SMEMBERS,wanted,coat",
-                        "mended=" + isMended)))
+                        "mended=" + isMended,
+                        "busy=" + isBusy)))
                 .contains("SADD of key hat\n  " + result + ": lose-request [1]");
     }
 
     static class LoopTestCase extends Configured {
+        /** The clock does not jump while a thread computes, as on a busy machine. */
+        private volatile boolean isBusy;
+
         @ExploreTest
-        void test() {
+        void test(RedisCluster redis) {
             boolean isMended = Boolean.parseBoolean(parameter("mended"));
+            isBusy = Boolean.parseBoolean(parameter("busy"))
+                    && !redis.faults().active().isEmpty();
             every(
                     Duration.ofMillis(500),
                     client -> client.smembers("wanted").forEach(order -> mail(client, order, isMended)));
@@ -271,7 +277,10 @@ class WaitsUntilRestTest {
                 if (!isMended || !shipped.contains(order)) {
                     shipped.add(order);
                 }
-                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                long endNanos = System.nanoTime() + Duration.ofSeconds(2).toNanos();
+                while (System.nanoTime() - endNanos < 0) {
+                    LockSupport.parkNanos(isBusy ? 0 : endNanos - System.nanoTime());
+                }
                 client.sadd(order, "mailed");
             }
         }

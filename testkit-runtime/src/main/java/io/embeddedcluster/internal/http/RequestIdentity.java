@@ -36,7 +36,7 @@ public record RequestIdentity(String request, Optional<String> key, String sende
     private static final Pattern KEY_IN_FIELD =
             Pattern.compile("(?i)" + NAME_OF_KEY + "(?:\"\\s*+:\\s*+(?!null)\"?|[=>])([^\"&<,}\\s]+)");
 
-    /** The words in the names of headers and parameters that clients fill anew for each attempt. */
+    /** The words in the names of headers and parameters that have a new value in each attempt. */
     private static final String OF_ATTEMPT =
             "trace|span|b3|baggage|request-?id|correlation|date|time|deadline|nonce|signature|retry|attempt";
 

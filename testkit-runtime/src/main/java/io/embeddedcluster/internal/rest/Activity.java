@@ -32,8 +32,12 @@ public interface Activity {
     /** Waits until the application has been at rest for this time. The rest before this call does not count. */
     void await(Duration time);
 
-    /** Waits like {@link #await}, but only until a fault has come. */
-    void awaitFault(Duration rest);
+    /**
+     * Waits like {@link #await} for the sum of two times, but only until a fault has come.
+     *
+     * @param pause after which the application has gone on in a run without faults. It passes in full, also if the clock does not jump
+     */
+    void awaitFault(Duration pause, Duration rest);
 
     /** Lets time pass. */
     void sleep(Duration time);

@@ -143,21 +143,23 @@ public final class Rest implements Activity {
 
     @Override
     public void await(Duration time) {
-        awaitUnless(() -> false, time);
+        awaitUnless(() -> false, Duration.ZERO, time);
     }
 
     @Override
-    public void awaitFault(Duration rest) {
-        awaitUnless(() -> faultCount() > 0, rest);
+    public void awaitFault(Duration pause, Duration rest) {
+        awaitUnless(() -> faultCount() > 0, pause, pause.plus(rest));
     }
 
-    private void awaitUnless(BooleanSupplier isNeedless, Duration time) {
+    private void awaitUnless(BooleanSupplier isNeedless, Duration leastTime, Duration time) {
         long beginNanos = nanos();
         boolean unusedHasRested = Polling.askEvery(
                 BETWEEN_LOOKS,
                 "the application is at rest",
                 LIMIT,
-                () -> isNeedless.getAsBoolean() || hasRested(time, Math.max(beginNanos, beginOfRest(nanos()))),
+                () -> isNeedless.getAsBoolean()
+                        || (hasRested(time, Math.max(beginNanos, beginOfRest(nanos())))
+                                && nanos() - beginNanos >= leastTime.toNanos()),
                 Boolean::booleanValue);
     }
 

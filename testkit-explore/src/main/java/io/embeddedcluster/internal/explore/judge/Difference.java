@@ -94,7 +94,7 @@ public sealed interface Difference extends Serializable permits Difference.AtPla
         }
     }
 
-    /** A place has more or fewer values of one form. These values differ only in words that each run generates anew, such as ids. */
+    /** A place has more or fewer values of one form. These values differ only in generated words, such as ids. */
     record Similar(Place place, String example, long count, long usualCount) implements AtPlace {
         @Override
         public Harm harm() {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Follows the ids that each run generates anew from one place to another place. A lost value with such an id is in no state, but its source still has the id.
+ * Follows the generated ids of a run from one place to another place. A lost value with such an id is in no state, but its source still has the id.
  *
  * @param usual the places of each run without faults
  * @param own the places of the run with faults
@@ -26,15 +26,16 @@ record GeneratedIds(List<Map<Place, Contents>> usual, Map<Place, Contents> own) 
         Set<String> ownIds = ids(values(own, target), ofTarget);
         for (Place source : new TreeSet<>(own.keySet())) {
             Mask ofSource = mask(source);
-            boolean feedsTarget = !source.equals(target)
+            Optional<String> lost = firstWithout(ownIds, values(own, source), ofSource);
+            boolean feedsTarget = lost.isPresent()
+                    && !source.equals(target)
                     && IntStream.range(0, usual.size()).allMatch(run -> {
                         List<String> values = values(usual.get(run), source);
                         return !values.isEmpty()
                                 && firstWithout(usualIds.get(run), values, ofSource)
                                         .isEmpty();
                     });
-            Optional<String> lost = firstWithout(ownIds, values(own, source), ofSource);
-            if (feedsTarget && lost.isPresent()) {
+            if (feedsTarget) {
                 return Optional.of(new Difference.NothingFor(target, lost.get(), source));
             }
         }

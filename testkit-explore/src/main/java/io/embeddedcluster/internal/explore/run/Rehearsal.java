@@ -43,7 +43,7 @@ public final class Rehearsal extends RehearsalRun {
 
     /** {@return the widest hold with which the test passes} The runner must skip time. */
     public static Hold findHold(Dispatcher runs, Runner runner, Baselines baselines) {
-        Hold hold = (baselines.second().hold().lastWait().isEmpty() ? baselines.first() : baselines.second()).hold();
+        Hold hold = baselines.second().hold().widenedBy(baselines.first().hold());
         Function<Hold, Optional<Hold>> rehearse =
                 tried -> runs.execute(runner, new Rehearsal(baselines.with(tried), Duration.ZERO))
                         .hold();

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -287,21 +286,25 @@ public record Summary(
     }
 
     private String sums() {
-        return number(rows.size(), "case") + " in " + time.toSeconds() + " s: " + byCategory(List.of(this));
+        return number(rows.size(), "case") + " in " + time.toSeconds() + " s: "
+                + byCategory(results().toList());
     }
 
-    /** {@return how many cases of some explorations have each class of result} */
-    public static String byCategory(List<Summary> summaries) {
-        ToLongFunction<Predicate<Result>> count = isCounted ->
-                summaries.stream().mapToLong(each -> each.count(isCounted)).sum();
-        ToLongFunction<Result.Category> ofCategory =
-                category -> count.applyAsLong(result -> result.category() == category);
-        long acceptedCount = ofCategory.applyAsLong(Result.Category.ACCEPTED);
-        return ofCategory.applyAsLong(Result.Category.PASSED) + " passed, "
-                + count.applyAsLong(Result::showsBug) + " with a bug, "
+    /** {@return the result of each case} */
+    public Stream<Result> results() {
+        return rows.stream().map(Row::result);
+    }
+
+    /** {@return how many results each class has} */
+    public static String byCategory(List<Result> results) {
+        Map<Result.Category, Long> counts =
+                results.stream().collect(Collectors.groupingBy(Result::category, Collectors.counting()));
+        long acceptedCount = counts.getOrDefault(Result.Category.ACCEPTED, 0L);
+        return counts.getOrDefault(Result.Category.PASSED, 0L) + " passed, "
+                + results.stream().filter(Result::showsBug).count() + " with a bug, "
                 + (acceptedCount == 0 ? "" : acceptedCount + " accepted, ")
-                + ofCategory.applyAsLong(Result.Category.UNKNOWN) + " not judged, "
-                + ofCategory.applyAsLong(Result.Category.NOT_TRIED) + " not tried.";
+                + counts.getOrDefault(Result.Category.UNKNOWN, 0L) + " not judged, "
+                + counts.getOrDefault(Result.Category.NOT_TRIED, 0L) + " not tried.";
     }
 
     /** {@return the moments whose cases have all been left for a later build} */
@@ -333,7 +336,8 @@ public record Summary(
 
     /** {@return the head of the exploration on a page} */
     public String headline() {
-        return Character.toUpperCase(verdict().charAt(0)) + verdict().substring(1);
+        String verdict = verdict();
+        return Character.toUpperCase(verdict.charAt(0)) + verdict.substring(1);
     }
 
     private long count(Result.Category category) {
@@ -342,7 +346,7 @@ public record Summary(
 
     /** {@return the number of the cases with some results} */
     public long count(Predicate<Result> isCounted) {
-        return rows.stream().map(Row::result).filter(isCounted).count();
+        return results().filter(isCounted).count();
     }
 
     /** {@return the name of a test without its package} */

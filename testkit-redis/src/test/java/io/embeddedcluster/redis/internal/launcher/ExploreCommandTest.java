@@ -378,9 +378,9 @@ class ExploreCommandTest {
     void lastLineCountsTheCrashesOfACommand() throws Exception {
         Result result = explore("SADD cart coat", "dies-of-reset", "--parallel", "1");
 
-        assertThat(result.output())
-                .contains("1 passed, 0 with a bug, 2 not judged", "there is no --application")
-                .contains("\nResult: undecided: 2 cases fail, and the testkit cannot tell why. After ");
+        assertThat(result.output()).contains("1 passed, 0 with a bug, 2 not judged", "there is no --application");
+        assertThat(result.output().lines().toList().getLast())
+                .startsWith("Result: undecided: 2 cases fail, and the testkit cannot tell why. After ");
         assertThat(result.status()).isZero();
         assertThat(program(List.of("merge", "--fail", "unknown", folder.toString()))
                         .status())

@@ -122,7 +122,7 @@ public final class HeldTest {
         }
         // This run can be slower than the runs without faults. A test that polls comes back often, and has waited a
         // whole rest by then.
-        activity.awaitFault(hold.lateWork().plus(progressAtLastHold < 0 ? rest : Rest.BRIEF));
+        activity.awaitFault(hold.lateWork(), progressAtLastHold < 0 ? rest : Rest.BRIEF);
         progressAtLastHold = activity.progressCount();
         lateHoldCount++;
         return true;

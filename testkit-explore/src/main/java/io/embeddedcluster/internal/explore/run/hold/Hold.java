@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.explore.run.hold;
 
 import java.io.Serializable;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -37,6 +39,12 @@ public record Hold(Scope scope, String lastWait, Role role, Set<String> pauses, 
     /** {@return the hold that a run without faults must try first} */
     public static Hold ofEachWait(String lastWait, Duration lateWork) {
         return new Hold(Scope.EACH_WAIT, lastWait, Role.OTHER, Set.of(), lateWork, 0);
+    }
+
+    /** {@return the hold that covers two runs without faults} If the thread of one test has stood still, its late work has come before its end. */
+    public Hold widenedBy(Hold other) {
+        return ofEachWait(
+                lastWait.isEmpty() ? other.lastWait : lastWait, Collections.max(List.of(lateWork, other.lateWork)));
     }
 
     /** {@return the hold for a test that does not bear this hold} */

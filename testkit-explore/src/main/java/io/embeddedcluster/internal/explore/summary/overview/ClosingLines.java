@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /** The block with which a build ends: what its explorations have judged, and which tests they have left out. */
 record ClosingLines(List<Summary> summaries) {
@@ -35,7 +34,7 @@ record ClosingLines(List<Summary> summaries) {
                 .ifPresent(failure -> lines.add("Undecided: " + OverviewMarkup.name(summary) + ": " + failure)));
         byReason.forEach(
                 (reason, tests) -> lines.add("Not explored: " + String.join(", ", tests) + ", because " + reason));
-        if (count(Unjudged.NOT_TRIED::equals) > 0 && count(Result::isFind) == 0) {
+        if (results().contains(Unjudged.NOT_TRIED) && Tally.of(summaries).bugCount() == 0) {
             lines.add(
                     "The untried cases can still show a bug. To try them, build again without \"clean\" (with --rerun if Gradle skips the tests), or raise embeddedcluster.explore.seconds.");
         }
@@ -47,11 +46,11 @@ record ClosingLines(List<Summary> summaries) {
                 summaries.stream().filter(summary -> !summary.isWithoutResult()).count();
         Duration time = summaries.stream().map(Summary::time).reduce(Duration.ZERO, Duration::plus);
         return "Explored " + exploredCount + " of " + number(summaries.size(), "test") + " in " + time.toSeconds()
-                + " s: " + Tally.of(summaries).words() + ". " + number(count(_ -> true), "case") + ": "
-                + Summary.byCategory(summaries);
+                + " s: " + Tally.of(summaries).words() + ". " + number(results().size(), "case") + ": "
+                + Summary.byCategory(results());
     }
 
-    private long count(Predicate<Result> isCounted) {
-        return summaries.stream().mapToLong(summary -> summary.count(isCounted)).sum();
+    private List<Result> results() {
+        return summaries.stream().flatMap(Summary::results).toList();
     }
 }

@@ -45,6 +45,14 @@ class HeldTestTest {
     }
 
     @Test
+    void lateWorkOfOneRunWithoutFaultsIsEnough() {
+        Hold late = Hold.ofEachWait("line 1", REST);
+
+        assertThat(Hold.ofEachWait("line 1", Duration.ZERO).widenedBy(late)).isEqualTo(late);
+        assertThat(Hold.ofEachWait("", Duration.ZERO).widenedBy(late)).isEqualTo(late);
+    }
+
+    @Test
     void beforeAFaultOnlyTheFinalWaitLastsLonger() {
         assertThat(timeOut(EARLIER, Kind.SLEEP, 200)).hasMillis(200);
         assertThat(timeOut(LAST, Kind.SLEEP, 200)).isZero();
@@ -205,8 +213,8 @@ class HeldTestTest {
         }
 
         @Override
-        public void awaitFault(Duration rest) {
-            sleep(rest);
+        public void awaitFault(Duration pause, Duration rest) {
+            sleep(pause.plus(rest));
         }
 
         @Override
