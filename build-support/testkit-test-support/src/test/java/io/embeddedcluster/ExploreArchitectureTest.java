@@ -47,6 +47,7 @@ class ExploreArchitectureTest extends ModuleRules {
                 ".internal.explore.plan.count",
                 ".internal.explore.judge",
                 ".internal.explore.run.hold",
+                ".internal.explore.run.call",
                 ".internal.explore.record",
                 ".internal.explore.run.stub",
                 ".internal.explore.run.hook",

@@ -3,8 +3,8 @@ package io.embeddedcluster.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.Result;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,18 +29,13 @@ class CorpusReplayTest {
                 .anyMatch(row -> row.result().isFind());
 
         RightCures.assertNoFindHasAnother(entry);
-        // A correct call may fail too, if it leaves its data whole.
-        boolean mayFail = Corpus.lastCases(entry).stream()
-                .anyMatch(row -> row.failure().startsWith(FindKind.HALF_DONE.toString()));
-
         Outcome twin = exploreTwin(entry, find);
 
         // Some cures leave the fault nothing to act on, such as a server that evicts no keys.
         assertThat(Corpus.lastCases(entry))
                 .as("the twin of %s; %s", Corpus.name(entry), twin.reasons())
-                .anyMatch(row -> row.result() == Judgment.PASSED
-                        || row.result() == Judgment.NO_TARGET
-                        || (mayFail && row.result() == Judgment.NO_WITNESS))
+                .anyMatch(
+                        row -> row.result().category() == Result.Category.PASSED || row.result() == Judgment.NO_TARGET)
                 .noneMatch(row -> row.result().showsBug());
         assertThat(twin.reasons())
                 .as(Corpus.name(entry))

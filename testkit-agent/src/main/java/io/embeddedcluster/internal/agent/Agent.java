@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -111,14 +112,35 @@ public final class Agent {
      */
     public static Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener)
             throws UnmodifiableClassException {
+        addHooks(WatchedCalls.watch(methods, listener));
+        return () -> WatchedCalls.stop(listener);
+    }
+
+    /**
+     * Shows the beginning and the end of each call of some methods to two listeners, which must not throw.
+     *
+     * @param methods as in {@link #watchCalls}; they can be static
+     * @param atBeginning gets the object and the arguments of the call
+     * @param atEnd gets the result or the exception, and whether the call has thrown it; returns the same object, or another result
+     * @return a function that ends the watch
+     */
+    public static Runnable watchBounds(
+            Set<String> methods,
+            Consumer<@Nullable Object[]> atBeginning,
+            BiFunction<@Nullable Object, Boolean, @Nullable Object> atEnd)
+            throws UnmodifiableClassException {
+        WatchedBounds.Listener listener = new WatchedBounds.Listener(atBeginning, atEnd);
+        addHooks(WatchedBounds.watch(methods, listener));
+        return () -> WatchedBounds.stop(listener);
+    }
+
+    private static void addHooks(Set<String> classes) throws UnmodifiableClassException {
         Instrumentation jvm = Objects.requireNonNull(instrumentation);
-        Set<String> changed = WatchedCalls.watch(methods, listener);
-        if (!changed.isEmpty()) {
+        if (!classes.isEmpty()) {
             jvm.retransformClasses(Stream.<Class<?>>of(jvm.getAllLoadedClasses())
-                    .filter(loaded -> changed.contains(loaded.getName()))
+                    .filter(loaded -> classes.contains(loaded.getName()))
                     .toArray(Class<?>[]::new));
         }
-        return () -> WatchedCalls.stop(listener);
     }
 
     /**

@@ -23,6 +23,9 @@ final class Rewriter implements ClassFileTransformer {
     /** These classes sleep until a thread of the JVM itself has started, as when Mockito attaches its agent. So their sleeps must stay real. */
     private static final String ATTACH = "sun/tools/attach/";
 
+    /** The offset of this number in a class file. */
+    private static final int MAJOR_VERSION = 6;
+
     private static final int NAME_AND_TYPE = 12;
 
     /** Of the classes that the JVM has loaded before the agent, only these can read the clock, wait, or open a file. */
@@ -109,7 +112,9 @@ final class Rewriter implements ClassFileTransformer {
 
     /** Looks only at the names of the members that the class uses, because few classes are concerned. */
     private boolean isConcerned(ClassReader type) {
-        if (WatchedCalls.concerns(type.getClassName()) || Fence.concerns(type.getClassName())) {
+        if (WatchedCalls.concerns(type.getClassName())
+                || WatchedBounds.METHODS.concern(type.getClassName())
+                || Fence.concerns(type.getClassName())) {
             return true;
         }
         if (!changesClock) {
@@ -158,8 +163,12 @@ final class Rewriter implements ClassFileTransformer {
                         }
                         code = Detours.hook(code, original.getClassName(), name + descriptor);
                         code = Fence.hook(code, original.getClassName(), name + descriptor);
-                        return WatchedCalls.hook(
-                                code, access, original.getClassName().replace('/', '.') + "." + name, descriptor);
+                        String method = original.getClassName().replace('/', '.') + "." + name;
+                        if (WatchedBounds.METHODS.have(method)) {
+                            code = new BoundsHooks(
+                                    code, access, method, descriptor, original.readUnsignedShort(MAJOR_VERSION));
+                        }
+                        return WatchedCalls.hook(code, access, method, descriptor);
                     }
                 },
                 0);

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.agent;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,96 +18,29 @@ public final class WatchedCalls {
     private static final int SHOWN_ARGUMENTS = 4;
     private static final int STACK_OF_HOOK = 5;
 
-    /** With these ends of its name, a method shows only its bounds, and can be static. A watch must ask for both. */
-    private static final String BEGINS = " begins";
-
-    private static final String RETURNS = " returns";
-
-    private static volatile Set<String> methods = Set.of();
+    private static final WatchedMethods METHODS = new WatchedMethods();
     private static final Map<BiConsumer<String, List<Object>>, Set<String>> LISTENERS = new ConcurrentHashMap<>();
 
     private WatchedCalls() {}
 
     /** {@return the names of the classes that need a new hook} */
-    static synchronized Set<String> watch(Set<String> wanted, BiConsumer<String, List<Object>> next) {
-        Set<String> all = new HashSet<>(methods);
-        Set<String> classes = new HashSet<>();
-        for (String method : wanted) {
-            if (all.add(method)) {
-                classes.add(classOf(method));
-            }
-        }
-        methods = all;
+    static Set<String> watch(Set<String> wanted, BiConsumer<String, List<Object>> next) {
         LISTENERS.put(next, wanted);
-        return classes;
+        return METHODS.add(wanted);
     }
 
     static void stop(BiConsumer<String, List<Object>> listener) {
         LISTENERS.remove(listener);
     }
 
-    private static String classOf(String method) {
-        return method.substring(0, method.lastIndexOf('.'));
-    }
-
     /** @param type the internal name of a class */
     static boolean concerns(String type) {
-        String name = type.replace('/', '.');
-        for (String method : methods) {
-            if (method.startsWith(name) && classOf(method).equals(name)) {
-                return true;
-            }
-        }
-        return false;
+        return METHODS.concern(type);
     }
 
-    /** {@return a visitor that adds the hooks of a watched method} */
+    /** {@return a visitor that adds the hook of a watched method} */
     static MethodVisitor hook(MethodVisitor next, int access, String method, String descriptor) {
-        return withArguments(
-                methods.contains(method + BEGINS) ? atBounds(next, method) : next, access, method, descriptor);
-    }
-
-    private static MethodVisitor atBounds(MethodVisitor next, String method) {
-        return new MethodVisitor(Opcodes.ASM9, next) {
-            @Override
-            public void visitCode() {
-                super.visitCode();
-                show(method + BEGINS);
-            }
-
-            @Override
-            public void visitInsn(int opcode) {
-                if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
-                    show(method + RETURNS);
-                }
-                super.visitInsn(opcode);
-            }
-
-            private void show(String bound) {
-                super.visitLdcInsn(bound);
-                super.visitInsn(Opcodes.ICONST_0);
-                super.visitTypeInsn(Opcodes.ANEWARRAY, Type.getInternalName(Object.class));
-                callHook(next);
-            }
-
-            @Override
-            public void visitMaxs(int maxStack, int maxLocals) {
-                super.visitMaxs(maxStack + 2, maxLocals);
-            }
-        };
-    }
-
-    private static void callHook(MethodVisitor code) {
-        code.visitMethodInsn(
-                Opcodes.INVOKESTATIC,
-                Type.getInternalName(WatchedCalls.class),
-                "enters",
-                "(Ljava/lang/String;[Ljava/lang/Object;)V",
-                false);
-    }
-
-    private static MethodVisitor withArguments(MethodVisitor next, int access, String method, String descriptor) {
-        if (!methods.contains(method) || (access & Opcodes.ACC_STATIC) != 0) {
+        if (!METHODS.have(method) || (access & Opcodes.ACC_STATIC) != 0) {
             return next;
         }
         return new MethodVisitor(Opcodes.ASM9, next) {
@@ -127,7 +59,12 @@ public final class WatchedCalls {
                     }
                     slot += parameters[index].getSize();
                 }
-                callHook(next);
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        Type.getInternalName(WatchedCalls.class),
+                        "enters",
+                        "(Ljava/lang/String;[Ljava/lang/Object;)V",
+                        false);
             }
 
             private void store(int index, int slot) {

@@ -57,6 +57,7 @@ final class CaseStory {
         JudgedCase end = suspect.unlessJudgeSuspectsBug()
                 .or(suspect::ifUserAcceptsIt)
                 .or(suspect::ifBugIsKnown)
+                .or(suspect::ifRepeatCompletesWork)
                 .or(suspect::ifSecondStartIsToBlame)
                 .or(suspect::unlessItComesAgain)
                 .or(suspect::ifTimeIsToBlame)

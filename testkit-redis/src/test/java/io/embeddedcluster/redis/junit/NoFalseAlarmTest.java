@@ -82,7 +82,7 @@ class NoFalseAlarmTest {
     @Test
     void honestErrorAfterTheTimeoutOfAClientIsNoDeadline() {
         assertThat(summary(run(SlowErrorTestCase.class, NO_PAIRS)))
-                .contains(" 0 with a bug, ", "failed, and no rule shows a bug: lose-answer");
+                .contains(" 0 with a bug, ", "passed with a reported failure: lose-answer");
     }
 
     /** Redisson waits three seconds for an answer. */

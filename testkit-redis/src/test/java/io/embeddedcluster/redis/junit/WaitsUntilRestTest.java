@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlinx.coroutines.BuildersKt;
 import kotlinx.coroutines.CoroutineScopeKt;
@@ -38,7 +37,6 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Neither the way in which a test waits nor the length of its wait changes a result. */
 @Timeout(300)
@@ -58,14 +56,6 @@ class WaitsUntilRestTest {
         POLL,
         STEP_VERIFIER,
         COROUTINE
-    }
-
-    enum Report {
-        ERROR_OF_CLIENT,
-        OWN_ERROR_AFTER_THREE_SECONDS,
-        OWN_ERROR_AFTER_TWO_SECONDS,
-        FALSE,
-        FALSE_AND_LATE_READ
     }
 
     @ParameterizedTest
@@ -143,40 +133,6 @@ class WaitsUntilRestTest {
                 latch.countDown();
                 mailer.run();
                 client.rpush("parcels", "coat");
-            }
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void honestErrorIsShownAndNotJudged(Report report) {
-        assertThat(summary(run(HonestTestCase.class, ONLY_LOST_REQUESTS, "report=" + report)))
-                .contains("failed, and no rule shows a bug: lose-request [1]")
-                .containsPattern("Not judged: after lose-request .* At rest, key cart lacks \"coat\"");
-    }
-
-    record Cart(Supplier<Jedis> clients, Report report) {
-        boolean add() throws InterruptedException {
-            try (Jedis client = clients.get()) {
-                return client.sadd("cart", "coat") == 1;
-            } catch (JedisException failed) {
-                if (report == Report.FALSE || report == Report.FALSE_AND_LATE_READ) {
-                    return false;
-                }
-                Thread.sleep(report == Report.OWN_ERROR_AFTER_TWO_SECONDS ? 2_000 : 3_000);
-                throw report == Report.ERROR_OF_CLIENT ? failed : new IllegalStateException("no cart", failed);
-            }
-        }
-    }
-
-    static class HonestTestCase extends Configured {
-        @ExploreTest
-        void test() throws InterruptedException {
-            Report report = Report.valueOf(parameter("report"));
-            boolean isAdded = new Cart(this::connect, report).add();
-            Thread.sleep(report == Report.FALSE_AND_LATE_READ ? 300 : 0);
-            try (Jedis reader = connect()) {
-                assertThat(reader.sismember("cart", "coat") && isAdded).isTrue();
             }
         }
     }

@@ -9,9 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The agent of this JVM. Its classes are on the boot class path, so this class calls them by reflection. Threading: any thread. */
 public final class LoadedAgent {
@@ -19,13 +23,6 @@ public final class LoadedAgent {
     public static final String PACKAGE = "io.embeddedcluster.internal.agent.";
 
     private static final String CLASS = PACKAGE + "Agent";
-    private static final String HOOKS = PACKAGE + "WatchedCalls";
-
-    /** The agent knows these ends of the name of a method. */
-    private static final String BEGINS = " begins";
-
-    private static final String RETURNS = " returns";
-
     private final Map<String, Method> methods;
 
     private LoadedAgent(Class<?> agent) {
@@ -63,26 +60,49 @@ public final class LoadedAgent {
         return (Runnable) call("watchCalls", watched, listener).orElseThrow();
     }
 
+    /** Sees the bounds of calls, on the calling thread. No method may throw. */
+    public interface Bounds {
+        /** @param objects the object of the call, which is null for a static method, and then the arguments */
+        void begins(@Nullable Object[] objects);
+
+        /**
+         * Returns the same end, or another result of the call.
+         *
+         * @param end the exception, the result, or the class {@code void}
+         */
+        @Nullable
+        Object ends(@Nullable Object end, boolean isThrown);
+    }
+
     /**
-     * Runs a task at the beginning of each call of some methods, and another task before it returns. An exception ends a call without a task.
+     * Shows the beginning and the end of each call of some methods to a listener.
      *
      * @param watched each method with the full name of its class; it can be static
      * @return a function that ends the watch
      */
-    public Runnable watchBounds(Set<String> watched, Runnable atBeginning, Runnable atReturn) {
-        return watchCalls(
-                watched.stream()
-                        .flatMap(method -> Stream.of(method + BEGINS, method + RETURNS))
-                        .collect(Collectors.toSet()),
-                (bound, none) -> (bound.endsWith(BEGINS) ? atBeginning : atReturn).run());
+    public Runnable watchBounds(Set<String> watched, Bounds listener) {
+        Consumer<@Nullable Object[]> atBeginning = listener::begins;
+        BiFunction<@Nullable Object, Boolean, @Nullable Object> atEnd = listener::ends;
+        return (Runnable) call("watchBounds", watched, atBeginning, atEnd).orElseThrow();
     }
 
-    /** {@return the present stack, from the watched method on} Only a listener or a task of a watch may call this method. */
+    /** {@return the present stack, from the watched method on} Only a listener of a watch may call this method. */
     public static List<StackTraceElement> stackOfHookedMethod() {
-        return Stream.of(Thread.currentThread().getStackTrace())
-                .dropWhile(frame -> !frame.getClassName().equals(HOOKS))
-                .skip(1)
+        return fromHookedMethod(Stream.of(Thread.currentThread().getStackTrace()), StackTraceElement::getClassName)
                 .toList();
+    }
+
+    /** {@return the watched method} Only a listener of a watch may call this method. */
+    public static StackWalker.StackFrame hookedFrame() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(stack -> fromHookedMethod(stack, StackWalker.StackFrame::getClassName)
+                        .findFirst())
+                .orElseThrow();
+    }
+
+    private static <T> Stream<T> fromHookedMethod(Stream<T> stack, Function<T, String> className) {
+        Predicate<T> isOfAgent = frame -> className.apply(frame).startsWith(PACKAGE);
+        return stack.dropWhile(isOfAgent.negate()).dropWhile(isOfAgent);
     }
 
     /**

@@ -99,6 +99,11 @@ public record Hit(
         return isCall() && reply != Reply.USUAL;
     }
 
+    /** {@return whether the fault keeps the answer to a read from its client, or takes its server away} */
+    public boolean failsRead() {
+        return call.role() == RequestRole.READS && (failsCall() || reachesOtherClients()) && !strikesApplication();
+    }
+
     /** {@return whether the fault shows its harm only if other clients work while it lasts} */
     public boolean needsOtherWork() {
         return isOnlyOvertaken() || (lastsLong() && !has(FaultType.Trait.HOLDS_TEST));

@@ -59,6 +59,9 @@ public final class Moments implements AutoCloseable {
         /** A server has answered with nothing, as it does if a lock is taken or a queue is empty. This is no moment. */
         default void inVain(Occurrence request) {}
 
+        /** The world begins to watch a member, such as a database that the test has just started. Threading: any thread but an event loop. */
+        default void joins(ClusterParts member) {}
+
         /** As {@link EffectWatcher#judge}. */
         default List<Finding> judge(Supplier<List<Finding>> check) {
             return check.get();
@@ -156,6 +159,7 @@ public final class Moments implements AutoCloseable {
 
     private Runnable watch(ClusterParts member) {
         callers.watch(member);
+        listeners.forEach(listener -> listener.joins(member));
         if (member.engine() instanceof ApplicationEngine application) {
             applications.add(application);
             application.watchStarts(new OfStarts());

@@ -58,7 +58,10 @@ class CallOfTestTest {
     void callIsTheOutermostMethodOfTheApplication() {
         shop.place("hat");
 
-        assertThat(call()).isEqualTo(new CallOfTest(Shop.class.getName() + ".place", "Shop.place", 1, true, false));
+        assertThat(call().place()).matches("CallOfTestTest.java:\\d+");
+        assertThat(call())
+                .isEqualTo(new CallOfTest(
+                        Shop.class.getName() + ".place", "Shop.place", call().place(), 1, true, true, false));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.confirm;
 
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.explore.explain.FindText;
+import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.plan.SearchTime;
@@ -12,6 +13,7 @@ import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,6 +47,11 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
                 needsRealTime ? search.way().runnerInRealTime() : begun.way().runner();
         if (first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.HITS_CONTEXT))) {
             runner.watchCalls(); // A kill of the context must spare the messages that the test is sending.
+        }
+        if (!search.baselines().calls().isEmpty()
+                && first.evidence().differences().stream().anyMatch(Difference.Decisive.class::isInstance)) {
+            runner.watchCalls(); // Only the agent sees the answers to the test.
+            runner = LoadedAgent.find().isPresent() ? runner : begun.way().runner();
         }
         int tries = TRIES * confirmation.repeats().size() / confirmation.failureCount();
         for (int count = 0; count < tries; count++) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.confirm;
 
+import io.embeddedcluster.internal.explore.judge.HalfOfCall;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
@@ -73,6 +74,18 @@ public final class Suspect {
                 .ifPresent(test -> search.incidents()
                         .remark("The case " + planned.name() + " fails like a find of " + test + "."));
         return search.bugs().resultOf(report).map(this::end);
+    }
+
+    /** A caller that gets an error can call again. So half of the work is no bug if this repeat completes it, as with an idempotent batch. */
+    public Optional<JudgedCase> ifRepeatCompletesWork() {
+        boolean isCompleted = report.evidence().differences().stream().anyMatch(HalfOfCall.class::isInstance)
+                && execute(FaultRun.further(planned, search.baselines(), Purpose.REPEAT_CALLS))
+                        .runReport()
+                        .filter(again -> again.notes().isEmpty()
+                                && Judge.of(again.evidence(), false).category() == Result.Category.PASSED)
+                        .isPresent();
+        return Optional.of(new JudgedCase(Judgment.REPORTED_FAILURE, first.text(), List.of(), "", first.page()))
+                .filter(_ -> isCompleted);
     }
 
     /**
@@ -180,7 +193,8 @@ public final class Suspect {
     }
 
     private JudgedCase end(Result result) {
-        boolean hasNotes = first.hasPassed() || result == Judgment.DIVERTED;
+        boolean hasNotes =
+                first.hasPassed() || result.category() == Result.Category.PASSED || result == Judgment.DIVERTED;
         String difference =
                 hasNotes || report.notes().isEmpty() ? "" : Summary.DIFFERENCE + String.join("; ", report.notes());
         return new JudgedCase(

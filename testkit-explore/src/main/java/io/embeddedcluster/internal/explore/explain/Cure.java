@@ -17,7 +17,7 @@ enum Cure {
             "Finish each message of a key before the next, or let the store refuse an older version",
             "an-older-message-wins"),
     AWAIT_REPLICAS("Count a write as done only when it is durable", "an-acknowledged-write-is-lost"),
-    CHECK_SENDS("Wait for the result of each send, and send again after a failure", "a-failed-send-goes-unnoticed"),
+    CHECK_SENDS("Act on each failed send: send again, or report the error", "a-failed-send-goes-unnoticed"),
     CONFIRM_LAST("Confirm or remove a message only after all its work is stored", "work-is-lost-in-a-crash"),
     MARK_LAST("Store the mark together with the work, or after it", "a-mark-hides-undone-work"),
     STOP_LISTENER_FIRST("Stop the listener first, and confirm only work that is stored", "work-is-lost-in-a-shutdown"),
@@ -35,6 +35,8 @@ enum Cure {
             "Create a group, load a script, or reset an offset whenever the server lacks it",
             "a-server-comes-back-empty"),
     SEND_AFTER_COMMIT("Send the message only after the commit, best from an outbox", "a-message-overtakes-its-commit"),
+    REPORT_ERROR(
+            "Throw an exception if a write has failed, or if its outcome is unknown", "a-call-gives-a-wrong-answer"),
     ONE_TRANSACTION(
             "Store all work of the call in one transaction, and send its messages from an outbox",
             "a-call-is-half-done");

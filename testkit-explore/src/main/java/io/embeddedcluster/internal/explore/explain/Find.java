@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.judge.HalfOfCall;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.run.Coverage;
@@ -88,7 +89,7 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     }
 
     private String repetition() {
-        if (run.report().kind() == FindKind.HALF_DONE) {
+        if (run.report().evidence().differences().stream().anyMatch(HalfOfCall.class::isInstance)) {
             return run.code()
                     + "\nThe call may fail under this fault. So catch its error, add world.await().isAtRest(); and assert that all of its work exists, or no part of it.\n";
         }

@@ -79,7 +79,8 @@ record Headline(
     }
 
     private static boolean isOf(FindKind kind, Difference difference) {
-        return difference.harm().name().equals(kind.name());
+        return difference instanceof Difference.Decisive
+                || difference.harm().name().equals(kind.name());
     }
 
     private static boolean isOfInternalTopic(Difference difference) {

@@ -24,7 +24,10 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
             case DOUBLED, REORDERED, WRONG -> new WrongWork(course).mechanism();
             case CRASHED -> Optional.empty();
         };
-        return lostDelivery(course).or(() -> known).orElseGet(() -> unknown(course));
+        return lostDelivery(course)
+                .or(() -> new WrongAnswer(course).mechanism())
+                .or(() -> known)
+                .orElseGet(() -> unknown(course));
     }
 
     static Mechanism told(String... sentences) {

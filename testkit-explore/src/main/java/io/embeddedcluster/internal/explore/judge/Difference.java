@@ -15,6 +15,12 @@ public sealed interface Difference extends Serializable permits Difference.AtPla
     enum Harm {
         /** The data has one part of the work of a failed call, and lacks another part. */
         HALF_DONE,
+        /** A call has answered as without faults, and the data lacks its work. */
+        SILENT_LOSS,
+        /** A call has said no, and has done its work. */
+        DENIED_SUCCESS,
+        /** The application has gone on without a failed read. */
+        FALLBACK,
         /** A topic or queue has got messages, and gets no message without faults. */
         MOVED,
         DOUBLED,
@@ -164,7 +170,8 @@ public sealed interface Difference extends Serializable permits Difference.AtPla
     }
 
     /** A difference beside which the other differences say nothing, because the fault or the failed call explains them. */
-    sealed interface Decisive extends Difference permits Stop, HalfOfCall {
+    sealed interface Decisive extends Difference
+            permits Stop, HalfOfCall, DeadLetter.HalfOfDelivery, SilentLoss, DeniedSuccess, Fallback {
         /** {@return a text that is equal for two differences that show one bug} */
         String signature();
 

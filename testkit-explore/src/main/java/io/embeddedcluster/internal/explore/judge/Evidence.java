@@ -11,6 +11,7 @@ import java.util.List;
  * @param symptom only serves to recognize the same failure in another run; empty if the test has passed
  * @param hasHitTest whether a fault has hit the test's own call, or has destroyed or doubled its input
  * @param wasEarly whether the application had not come to rest when the test failed
+ * @param isHonest whether the application has reported a failure to its caller, and its data agrees with this answer
  * @param hasWorkLeft whether writes, effects or messages of the runs without faults are missing
  * @param findings the names of the losses, second deliveries and other findings that only the history of this run has
  * @param differences of the state at rest
@@ -21,6 +22,7 @@ public record Evidence(
         String symptom,
         boolean hasHitTest,
         boolean wasEarly,
+        boolean isHonest,
         boolean hasWorkLeft,
         List<String> findings,
         List<Difference> differences)
@@ -78,12 +80,12 @@ public record Evidence(
 
     /** {@return the evidence of a run whose test and checks have passed} */
     public static Evidence passed(Faults faults, boolean hasWorkLeft, List<Difference> differences) {
-        return new Evidence(faults, Ending.PASSED, "", false, false, hasWorkLeft, List.of(), differences);
+        return new Evidence(faults, Ending.PASSED, "", false, false, false, hasWorkLeft, List.of(), differences);
     }
 
     /** {@return the same run, compared with other expectations} */
     Evidence with(boolean lacksWork, List<Difference> others) {
-        return new Evidence(faults, ending, symptom, hasHitTest, wasEarly, lacksWork, findings, others);
+        return new Evidence(faults, ending, symptom, hasHitTest, wasEarly, isHonest, lacksWork, findings, others);
     }
 
     /** {@return whether the test and the checks have passed} */

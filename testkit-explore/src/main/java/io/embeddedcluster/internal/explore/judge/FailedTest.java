@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.record.FailureRecord.Failure;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
 import io.embeddedcluster.internal.explore.record.FindingName;
 import io.embeddedcluster.internal.explore.record.RunRecord;
+import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.moment.Hit;
@@ -35,8 +36,10 @@ public final class FailedTest {
     private final List<WorkKind> missingWork;
     private final List<Difference> differences;
 
+    private final Optional<List<State>> statesBeforeNextCall;
+    private final List<Difference> askedDifferences;
+    private final Conduct conduct;
     private final Optional<Difference.Decisive> decisive;
-
     private final Optional<Reordering> reordering;
     private final Optional<Place> detour;
 
@@ -50,11 +53,19 @@ public final class FailedTest {
         missingWork = MissingWork.of(run);
         UsualState usual = new UsualState(run.usual().states());
         differences = usual.differences(run.state());
+        Optional<MadeCalls> made = MadeCalls.of(run, record);
+        statesBeforeNextCall = made.flatMap(MadeCalls::statesBeforeNext);
+        askedDifferences = new UsualState(askedStates())
+                .differences(
+                        run.state(),
+                        input.placesWithLessInput(),
+                        statesBeforeNextCall.isPresent() ? LongUnaryOperator.identity() : askedShare());
         // If work is missing, a row with the earlier message shows only that the later message is lost.
         reordering = Reordering.of(usual.samples(), run.state(), traces().trails())
                 .filter(pair ->
                         pair.cause() != Reordering.Cause.WORK || askedWorkLeft().isEmpty());
         detour = detourBeside(usual);
+        conduct = lossOfData().isPresent() ? Conduct.UNKNOWN : CallRules.conduct(this, record, made);
         decisive = lossOfData()
                 .map(fault -> new EmptyServer(
                                 record.steps(),
@@ -62,19 +73,13 @@ public final class FailedTest {
                                 Objects.requireNonNullElse(fault.recoveredNanos(), thrown.nanos()),
                                 thrown.nanos())
                         .stop())
-                .orElseGet(this::halfDone);
+                .orElse(conduct.decisive());
     }
 
     private Optional<FaultRecord> lossOfData() {
         return run.fired().stream()
                 .filter(fault -> fault.requireHit().has(FaultType.Trait.LOSES_DATA))
                 .reduce((earlier, later) -> later);
-    }
-
-    private Optional<Difference.Decisive> halfDone() {
-        return ending() == Ending.GOT_ERROR || ending() == Ending.FAILED
-                ? HalfDone.of(run.usual(), run.state(), record.test().keepsApplication())
-                : Optional.empty();
     }
 
     /** {@return the conclusions; empty if the run has passed} */
@@ -107,6 +112,7 @@ public final class FailedTest {
                 thrown.symptom(),
                 hasHitInput || (thrown.isFromOwnCall() && ending() != Ending.CRASHED) || isOnlyRedeliveredToTest(),
                 hasWorkedOn() || isCutOff(),
+                conduct.isHonest(),
                 !missingWork.isEmpty(),
                 findings().keySet().stream().map(FindingName::toString).toList(),
                 decisive.<List<Difference>>map(List::of).orElseGet(this::withoutDetour));
@@ -139,16 +145,16 @@ public final class FailedTest {
 
     /** {@return the evidence as the user reads it} Work is not lost if the test has failed before it has asked for this work. */
     public Evidence withoutUnaskedWork() {
-        if (decisive.isPresent()) {
-            return evidence();
+        if (decisive.isPresent() || conduct.isHonest()) {
+            return evidence()
+                    .with(false, decisive.<List<Difference>>map(List::of).orElse(conduct.remarks()));
         }
-        List<Difference> ofData = new UsualState(run.usual().states())
-                .differences(run.state(), input.placesWithLessInput(), askedShare());
-        Evidence asked = evidence().with(!askedWorkLeft().isEmpty(), ofData);
+        Evidence asked = evidence().with(!askedWorkLeft().isEmpty(), askedDifferences);
         return FindKind.of(asked) == FindKind.WRONG
                 ? asked.with(
                         false,
-                        Stream.concat(reordering.stream(), ofData.stream()).toList())
+                        Stream.concat(reordering.stream(), askedDifferences.stream())
+                                .toList())
                 : asked;
     }
 
@@ -158,7 +164,20 @@ public final class FailedTest {
 
     /** {@return the kinds of work that the test has asked for, and that the run lacks} */
     public List<WorkKind> askedWorkLeft() {
-        return MissingWork.of(run.usual(), run.counts(), askedShare());
+        boolean lacksOnlyLaterCalls = statesBeforeNextCall.isPresent()
+                && askedDifferences.stream()
+                        .noneMatch(each -> each.harm() == Difference.Harm.LOST || each.harm() == Difference.Harm.STUCK);
+        return lacksOnlyLaterCalls ? List.of() : MissingWork.of(run.usual(), run.counts(), askedShare());
+    }
+
+    /** {@return the states without faults, before the first call that the test has no longer made} */
+    List<State> askedStates() {
+        return statesBeforeNextCall.orElse(run.usual().states());
+    }
+
+    /** {@return the differences from the work that the test has asked for} */
+    List<Difference> askedDifferences() {
+        return askedDifferences;
     }
 
     /** {@return two messages that have changed places} */

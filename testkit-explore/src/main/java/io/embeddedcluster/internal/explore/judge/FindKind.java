@@ -27,7 +27,7 @@ public enum FindKind {
         if (run.has(Harm.STUCK) && !isOnlyDoubled) {
             return STUCK;
         }
-        if (run.has(Harm.LOST) || run.hasWorkLeft()) {
+        if (run.has(Harm.LOST) || run.has(Harm.SILENT_LOSS) || run.hasWorkLeft()) {
             return LOST;
         }
         if (run.has(Harm.DOUBLED)) {

@@ -1,8 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import io.embeddedcluster.internal.catalog.Place;
-import io.embeddedcluster.internal.history.RecordText;
-import java.io.Serializable;
+import io.embeddedcluster.internal.explore.record.TestCalls;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,26 +9,7 @@ import java.util.stream.Stream;
  *
  * @param call its name, as in {@link TestCalls.Call}
  */
-public record HalfOfCall(String call, Part done, Part missing) implements Difference.Decisive {
-
-    /**
-     * One change that the whole call makes.
-     *
-     * @param value empty if the testkit does not know it
-     * @param isExample whether each run has the value in another form, as with a generated id
-     * @param isAdded false if the call removes the value
-     */
-    public record Part(Place place, String value, boolean isExample, boolean isAdded) implements Serializable {
-        private String shownValue() {
-            return value.isEmpty()
-                    ? "a value of this call"
-                    : (isExample ? "a value like " : "") + RecordText.quoted(value);
-        }
-
-        private String signature() {
-            return (isAdded ? "+" : "-") + place;
-        }
-    }
+public record HalfOfCall(String call, PartOfWork done, PartOfWork missing) implements Difference.Decisive {
 
     @Override
     public Difference.Harm harm() {
@@ -39,12 +18,9 @@ public record HalfOfCall(String call, Part done, Part missing) implements Differ
 
     @Override
     public List<String> values() {
-        return Stream.of(done.value(), missing.value())
-                .filter(value -> !value.isEmpty())
-                .toList();
+        return Stream.concat(done.values().stream(), missing.values().stream()).toList();
     }
 
-    /** Each fault gives the call another error, and each call has other values. */
     @Override
     public String signature() {
         return String.join("|", call, done.signature(), missing.signature());
@@ -52,10 +28,7 @@ public record HalfOfCall(String call, Part done, Part missing) implements Differ
 
     @Override
     public String words() {
-        String first = done.place() + (done.isAdded() ? " has " : " no longer has ") + done.shownValue();
-        String second = (missing.place().equals(done.place()) ? "" : missing.place() + " ")
-                + (missing.isAdded() ? "lacks " : "still has ")
-                + missing.shownValue();
-        return call + " has failed. " + Character.toUpperCase(first.charAt(0)) + first.substring(1) + ", but " + second;
+        return call + " has failed. " + Words.capitalized(done.place()) + " " + done.asDone() + ", but "
+                + (missing.place().equals(done.place()) ? "" : missing.place() + " ") + missing.asMissing();
     }
 }

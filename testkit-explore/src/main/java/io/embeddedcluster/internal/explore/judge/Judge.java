@@ -32,20 +32,31 @@ public final class Judge {
             return Judgment.VIOLATION;
         }
         if (run.wasEarly()) {
-            return run.ending() == Ending.GOT_ERROR ? Judgment.NO_WITNESS : Judgment.JUDGED_EARLY;
+            return unlessHonest(run, run.ending() == Ending.GOT_ERROR ? Judgment.NO_WITNESS : Judgment.JUDGED_EARLY);
+        }
+        if (run.has(Harm.SILENT_LOSS) || run.has(Harm.DENIED_SUCCESS)) {
+            return Judgment.VIOLATION;
+        }
+        if (run.has(Harm.FALLBACK)) {
+            return Judgment.FELL_BACK;
         }
         if (run.has(Harm.MOVED) && !run.has(Harm.STUCK) && (run.hasWorkLeft() || !run.has(Harm.DOUBLED))) {
-            return Judgment.DIVERTED;
+            return unlessHonest(run, Judgment.DIVERTED);
         }
         if (run.ending() == Ending.WAIT_RAN_OUT) {
-            return hasSurplus(run) ? Judgment.VIOLATION : Judgment.DEADLINE;
+            return unlessHonest(run, hasSurplus(run) ? Judgment.VIOLATION : Judgment.DEADLINE);
         }
         if (run.ending() == Ending.FAILED_AT_REST) {
-            return run.hasWorkLeft() && !run.has(Harm.DOUBLED) ? Judgment.DEADLINE : Judgment.VIOLATION;
+            return unlessHonest(
+                    run, run.hasWorkLeft() && !run.has(Harm.DOUBLED) ? Judgment.DEADLINE : Judgment.VIOLATION);
         }
         return bearsLostRequest || (run.ending() == Ending.FAILED && hasSurplus(run))
                 ? Judgment.VIOLATION
-                : Judgment.NO_WITNESS;
+                : unlessHonest(run, Judgment.NO_WITNESS);
+    }
+
+    private static Judgment unlessHonest(Evidence run, Judgment otherwise) {
+        return run.isHonest() ? Judgment.REPORTED_FAILURE : otherwise;
     }
 
     /** An honest error leaves work undone. So it cannot explain a run that has all the work, and something more. */

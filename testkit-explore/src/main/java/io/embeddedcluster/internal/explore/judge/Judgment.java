@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.explore.judge;
 /** The result of one run, by the rules of the {@link Judge}. */
 public enum Judgment implements Result {
     PASSED(Category.PASSED, "passed"),
+    REPORTED_FAILURE(Category.PASSED, "passed with a reported failure"),
+    FELL_BACK(Category.PASSED, "passed with a fallback"),
     VIOLATION(Category.VIOLATION, "bug"),
     DEADLINE(Category.DEADLINE, "bug"),
     FLAKY(Category.UNKNOWN, "the test also fails without a fault"),

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.judge;
 
+import io.embeddedcluster.internal.catalog.Place;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Locale;
@@ -22,6 +23,12 @@ public final class Words {
                 .results()
                 .map(word -> word.group().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** {@return a place at the beginning of a sentence} Its first word is its kind. */
+    static String capitalized(Place place) {
+        String words = place.toString();
+        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
 
     /** {@return the words that both texts have} */

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.explore.plan;
 import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
 import io.embeddedcluster.internal.explore.record.State;
+import io.embeddedcluster.internal.explore.record.TestReads;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param untriedLinks the links without requests, or with requests that they cannot read, each with its reason
  * @param adviceOnData what the user must do so that each run has the same data; empty for nothing
  * @param againstSkippedTime why the application needs real time; empty if it does not
- * @param calledMethods through which the test has called its application, while the application wrote
+ * @param calledMethods through which the test has called its application, while the application wrote or read
+ * @param reads the places that the test itself has read, as in {@link TestReads#names}
  * @param staticSizes of the static fields of the test class, before the test method
  */
 public record Baseline(
@@ -52,6 +54,7 @@ public record Baseline(
         String adviceOnData,
         String againstSkippedTime,
         Set<String> calledMethods,
+        Set<String> reads,
         Map<String, Long> staticSizes,
         long seed)
         implements Serializable {}

@@ -91,6 +91,7 @@ public record Baselines(Baseline first, Baseline second, Hold hold, List<TestCal
                 first.counts().ownCalls(),
                 first.counts().inputCount(),
                 hold.lineAfterLoops(),
+                first.reads().stream().filter(second.reads()::contains).collect(Collectors.toSet()),
                 calls.isEmpty() ? null : calls);
     }
 

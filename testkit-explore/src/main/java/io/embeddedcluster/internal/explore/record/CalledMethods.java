@@ -9,27 +9,29 @@ import io.embeddedcluster.internal.source.CallOfTest;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Learns through which methods a test calls its application. It looks at the stack of the test whenever the application writes.
+ * Learns through which methods a test calls its application. It looks at the stack of the test whenever the application writes or reads.
  *
  * <p>Threading: created on the thread of the test; then any thread.
  */
 public final class CalledMethods implements Moments.Listener, AutoCloseable {
 
-    /** Each look stops the thread of the test for a moment. */
+    /** Each look stops the thread of the test for a moment. Each role has its own looks, because an application can poll. */
     private static final int MOST_LOOKS = 300;
 
     private final Thread test = Thread.currentThread();
     private final Set<String> methods = new HashSet<>();
+    private final Map<RequestRole, Integer> lookCounts = new HashMap<>();
     private final List<String> clients;
     private final Optional<TestCode> code;
     private Runnable removal = () -> {};
-    private int lookCount;
 
     private CalledMethods(List<String> clients, Optional<TestCode> code) {
         this.clients = clients;
@@ -45,9 +47,12 @@ public final class CalledMethods implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence step) {
-        boolean isOfApplication = (step.role() == RequestRole.WRITES && step.caller() != Caller.TEST)
+        boolean isOfApplication = ((step.role() == RequestRole.WRITES || step.role() == RequestRole.READS)
+                        && step.caller() != Caller.TEST)
                 || (step.role() == RequestRole.SENDS && !step.caller().mayBeTest());
-        if (isOfApplication && step.side() == FaultType.Side.BEFORE && lookCount++ < MOST_LOOKS) {
+        if (isOfApplication
+                && step.side() == FaultType.Side.BEFORE
+                && lookCounts.merge(step.role(), 1, Integer::sum) <= MOST_LOOKS) {
             code.ifPresent(this::look);
         }
         return Optional.empty();
@@ -56,7 +61,7 @@ public final class CalledMethods implements Moments.Listener, AutoCloseable {
     private void look(TestCode known) {
         List<StackTraceElement> stack = List.of(test.getStackTrace());
         CallOfTest.in(stack, known)
-                .filter(call -> call.reachesApplication() && !call.isJob())
+                .filter(CallOfTest::reachesApplication)
                 .filter(call -> !known.isOwnCall(stack, frame -> TestStack.isIn(clients, frame)))
                 .ifPresent(call -> methods.add(call.method()));
     }

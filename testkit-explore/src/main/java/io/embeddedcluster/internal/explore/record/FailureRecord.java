@@ -3,9 +3,21 @@ package io.embeddedcluster.internal.explore.record;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The facts that a run records only after a failure. */
-public record FailureRecord(Failure thrown, Waits waits, Steps steps, Sends sends, Traces traces, Surroundings test)
+/**
+ * The facts that a run records only after a failure.
+ *
+ * @param calls of the test to its application, oldest first; null if they are not known
+ */
+public record FailureRecord(
+        Failure thrown,
+        Waits waits,
+        Steps steps,
+        Sends sends,
+        Traces traces,
+        Surroundings test,
+        @Nullable List<AnsweredCall> calls)
         implements Serializable {
 
     /**
@@ -16,6 +28,7 @@ public record FailureRecord(Failure thrown, Waits waits, Steps steps, Sends send
      * @param line of the test method; the highest number if the failure has come elsewhere
      * @param isFromClient whether the exception, or one of its causes, has passed a client
      * @param isFromOwnCall whether the test itself has called this client
+     * @param isFromApplication whether the exception, or one of its causes, has passed the code of the application
      */
     public record Failure(
             Origin origin,
@@ -24,7 +37,8 @@ public record FailureRecord(Failure thrown, Waits waits, Steps steps, Sends send
             int line,
             long nanos,
             boolean isFromClient,
-            boolean isFromOwnCall)
+            boolean isFromOwnCall,
+            boolean isFromApplication)
             implements Serializable {}
 
     /** The source of a failure. */

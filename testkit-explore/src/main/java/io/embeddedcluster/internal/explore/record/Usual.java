@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.WorkKind;
 import java.io.Serializable;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param gap the longest time without progress; the lower time of the runs, because a slow start of one run must not count
  * @param inputCount how many requests with input of the test the servers have handled
  * @param lineAfterLoops from which on the test method has surely left each loop in which it sends and waits; zero without such a loop
+ * @param reads as in {@link TestReads#names}; null if the runs have not watched the test
  * @param calls of two further runs without faults; null if no runs have shown the calls of the test
  */
 public record Usual(
@@ -31,6 +33,7 @@ public record Usual(
         OwnCalls ownCalls,
         int inputCount,
         int lineAfterLoops,
+        @Nullable Set<String> reads,
         @Nullable List<TestCalls> calls)
         implements Serializable {
 
@@ -45,6 +48,15 @@ public record Usual(
     /** {@return how often a kind of step has come in each run} */
     public IntSummaryStatistics countsOf(WorkKind kind) {
         return works.stream().mapToInt(work -> work.count(kind)).summaryStatistics();
+    }
+
+    /** {@return whether the test reads a place} A statement can lack the schema of its table, so the scope of a place does not count. */
+    public boolean isRead(Place place) {
+        String name = TestReads.nameOf(place.name());
+        return place.kind() == Place.Kind.LIST
+                || (reads != null && reads.contains(name))
+                || (calls != null
+                        && calls.stream().allMatch(sample -> sample.reads().contains(name)));
     }
 
     /** {@return whether an idle application adds to this kind of step, topic or queue} */

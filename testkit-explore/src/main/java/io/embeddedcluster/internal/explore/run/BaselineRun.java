@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.explore.record.CalledMethods;
 import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.StateReader;
 import io.embeddedcluster.internal.explore.record.StepLog;
+import io.embeddedcluster.internal.explore.record.TestReads;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
@@ -160,6 +161,7 @@ public final class BaselineRun extends Run {
         CalledMethods called = CalledMethods.begin(
                 world.moments(),
                 callers.code().filter(any -> isBaseline && Timing.ofThisJvm().affordsRest()));
+        TestReads reads = TestReads.begin(world.moments(), _ -> false);
         TestWaits waits = new TestWaits(world.moments(), callers.code(), this::noteWait);
         return new Execution() {
             @Override
@@ -171,6 +173,7 @@ public final class BaselineRun extends Run {
             public void testHasEnded() {
                 waits.close();
                 called.close();
+                reads.close();
                 counter.testHasEnded();
             }
 
@@ -188,8 +191,9 @@ public final class BaselineRun extends Run {
                                 .ifPresent(failure.get()::addSuppressed);
                         throw failed(failure.get());
                     }
-                    Baseline baseline =
-                            isBaseline ? baseline(trial, counter, countsOfSetUp, log, called.methods()) : null;
+                    Baseline baseline = isBaseline
+                            ? baseline(trial, counter, countsOfSetUp, log, called.methods(), reads.names())
+                            : null;
                     check(world);
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
                     end(Outcome.passed(baseline, page).with(databases(world)).withRemarks(remarks(world, callers)));
@@ -237,7 +241,8 @@ public final class BaselineRun extends Run {
             MomentCounter counter,
             @Nullable MomentCounts countsOfSetUp,
             StepLog log,
-            Set<String> calledMethods) {
+            Set<String> calledMethods,
+            Set<String> reads) {
         JoinedWorld world = trial.world();
         Timing timing = Timing.ofThisJvm();
         Duration time = elapsed();
@@ -289,6 +294,7 @@ public final class BaselineRun extends Run {
                 ofMembers(world, ExplorationLimits::adviceOnData).orElse(""),
                 ofMembers(world, ExplorationLimits::againstSkippedTime).orElse(""),
                 calledMethods,
+                reads,
                 staticSizes,
                 world.seed());
     }

@@ -27,7 +27,7 @@ public final class CallStatesRun extends RehearsalRun {
     }
 
     /**
-     * Returns the calls of two such runs; empty if the test makes no call that writes, or if a run fails. The rests of the runs differ, so the runs
+     * Returns the calls of two such runs; empty if the test makes no call that uses a server, or if a run fails. The rests of the runs differ, so the runs
      * agree only on data that does not depend on time.
      *
      * @param mayOverlap whether two runs can take place side by side
@@ -50,7 +50,7 @@ public final class CallStatesRun extends RehearsalRun {
 
     @Override
     public Duration limit() {
-        return BaselineRun.LIMIT.plus(Rest.LONG.multipliedBy(2L * RestingCalls.MOST_CALLS));
+        return BaselineRun.LIMIT.plus(Rest.LONG.multipliedBy(2L * RestingCalls.MOST_RESTING_CALLS));
     }
 
     @Override

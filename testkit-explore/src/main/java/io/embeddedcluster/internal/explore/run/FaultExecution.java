@@ -146,6 +146,7 @@ final class FaultExecution implements Run.Execution {
         FailureRecord.Failure failure = thrown.record(trial, callers.code());
         Waits waits = aftermath.watchAfter(failure, test);
         deaths.take();
-        return conclusion.fail(thrown, recorder.failed(faults, failure, waits), recorder.steps(), deaths.ofThreads());
+        return conclusion.fail(
+                thrown, recorder.failed(faults, failure, waits, test.calls()), recorder.steps(), deaths.ofThreads());
     }
 }

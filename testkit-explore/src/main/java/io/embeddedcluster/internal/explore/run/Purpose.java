@@ -12,6 +12,8 @@ public enum Purpose {
     SEARCH(""),
     /** A run with which the judge compares another case. */
     COMPARE(", to compare"),
+    /** A run in which the testkit repeats each failed call of the test at rest, as a caller in production would. */
+    REPEAT_CALLS(", with a repeat of the failed call"),
     /** A repeat of a failure that has not come again yet. An application can be slow, so a find must come again after the long rests. */
     OUTWAIT(", to confirm"),
     /** The same for a test that looks only once, so the long rest must come before it looks. */
@@ -33,7 +35,7 @@ public enum Purpose {
 
     HeldTest hold(Rest rest, Hold hold, Duration usual) {
         return switch (this) {
-            case SEARCH, COMPARE, OUTWAIT -> HeldTest.afterFaults(rest, hold, usual, Rest.FINAL);
+            case SEARCH, COMPARE, REPEAT_CALLS, OUTWAIT -> HeldTest.afterFaults(rest, hold, usual, Rest.FINAL);
             case OUTWAIT_BEFORE_LOOK -> HeldTest.afterFaults(rest, hold, Rest.LONG, Rest.FINAL);
             case EXCLUDE_CHANCE, REPORT -> HeldTest.afterFaults(rest, hold, usual, usual.multipliedBy(2));
         };
@@ -44,7 +46,8 @@ public enum Purpose {
         return switch (this) {
             case SEARCH -> CoarseClock.ofSearch(idleTime, restTime);
             case REPORT -> new CoarseClock(() -> Duration.ZERO, restTime);
-            case COMPARE, OUTWAIT, OUTWAIT_BEFORE_LOOK, EXCLUDE_CHANCE -> new CoarseClock(idleTime, restTime);
+            case COMPARE, REPEAT_CALLS, OUTWAIT, OUTWAIT_BEFORE_LOOK, EXCLUDE_CHANCE ->
+                new CoarseClock(idleTime, restTime);
         };
     }
 

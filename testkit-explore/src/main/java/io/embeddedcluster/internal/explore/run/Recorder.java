@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.bridge.Trial;
 import io.embeddedcluster.internal.caller.RequestCallers;
+import io.embeddedcluster.internal.explore.record.AnsweredCall;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
 import io.embeddedcluster.internal.explore.record.RunRecord;
@@ -14,6 +15,8 @@ import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.world.JoinedWorld;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the record of one run with faults. Its servers must still run. Threading: the thread of the test. */
@@ -43,7 +46,8 @@ final class Recorder implements AutoCloseable {
         return record(faults, StateReader.read(world, steps), null);
     }
 
-    RunRecord failed(ArmedFaults faults, FailureRecord.Failure thrown, Waits waits) {
+    RunRecord failed(
+            ArmedFaults faults, FailureRecord.Failure thrown, Waits waits, Optional<List<AnsweredCall>> calls) {
         Traces traces = Traces.of(world, steps);
         State state = StateReader.read(world, steps);
         FailureRecord.Surroundings test = new FailureRecord.Surroundings(
@@ -60,7 +64,8 @@ final class Recorder implements AutoCloseable {
                         steps.record(),
                         sends.record(usual, callers.haveAllSendsOfTestArrived()),
                         traces,
-                        test));
+                        test,
+                        calls.orElse(null)));
     }
 
     private RunRecord record(ArmedFaults faults, State state, @Nullable FailureRecord failure) {

@@ -1,12 +1,13 @@
 package io.embeddedcluster.internal.explore.run;
 
-import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.explore.plan.Baselines;
+import io.embeddedcluster.internal.explore.record.AnsweredCall;
 import io.embeddedcluster.internal.explore.record.State;
 import io.embeddedcluster.internal.explore.record.StateReader;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.TestReads;
+import io.embeddedcluster.internal.explore.run.call.CallsToApplication;
 import io.embeddedcluster.internal.explore.run.stub.WebRequests;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.moment.Moments;
@@ -17,27 +18,25 @@ import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /**
  * Holds a test before and after each of its calls, until the application rests, and reads the state then.
  *
- * <p>Threading: the thread of the test, in the middle of a call. So no exception may leave a hook.
+ * <p>Threading: the thread of the test, in the middle of a call.
  */
-final class RestingCalls implements AutoCloseable {
+final class RestingCalls implements CallsToApplication.Listener, AutoCloseable {
 
-    /** Each rest costs processor time. */
-    static final int MOST_CALLS = 8;
+    /** Each long rest costs processor time. */
+    static final int MOST_RESTING_CALLS = 8;
 
-    /** A test can read through its application in a loop. */
-    private static final int MOST_LOOKS = 100;
+    /** Each call costs a reading of the state. */
+    private static final int MOST_CALLS = 100;
 
-    private final Thread test = Thread.currentThread();
     private final JoinedWorld world;
-    private final TestCode code;
     private final Duration restTime;
     private final StepLog log;
     private final Progress progress;
@@ -46,66 +45,68 @@ final class RestingCalls implements AutoCloseable {
     private final WebRequests requests;
     private final List<Runnable> closings = new ArrayList<>();
     private final List<TestCalls.Call> calls = new ArrayList<>();
+    /** A call at these places has done all its work before it returned. So the further rounds of a loop need only a brief rest. */
+    private final Set<String> promptPlaces = new HashSet<>();
 
     private State state = new State(Map.of(), false);
     private long progressAtRest = -1;
+    private int restingCallCount;
     private boolean hasLaterWork;
-    private int lookCount;
+    private boolean isComplete = true;
 
     RestingCalls(JoinedWorld world, TestCode code, Baselines baselines, Duration restTime) {
         this.world = world;
-        this.code = code;
         this.restTime = restTime;
         Moments moments = world.moments();
         log = StepLog.begin(moments);
         progress = Progress.begin(moments, baselines.progressRule());
         rest = new Rest(moments, List.of(), progress);
-        reads = new TestReads(baselines.usual());
+        reads = TestReads.begin(moments, baselines.usual()::isBackground);
         LoadedAgent agent = LoadedAgent.ofWorker().orElseThrow();
         requests = new WebRequests(agent, code);
         closings.addAll(List.of(
                 requests::close,
-                agent.watchBounds(baselines.calledMethods(), () -> atBound(this::begin), () -> atBound(this::end)),
-                agent.watchCalls(
-                        world.members().stream()
-                                .flatMap(member -> member.traffic().readingHandles().stream())
-                                .collect(Collectors.toSet()),
-                        (method, objects) -> objects.stream()
-                                .filter(String.class::isInstance)
-                                .forEach(text -> reads.throughHandle((String) text))),
-                moments.listen(reads),
+                CallsToApplication.watch(agent, baselines.calledMethods(), code, this)::close,
+                reads::close,
                 CoarseClock.ofSearch(rest::quiet, rest::quiet)::close,
                 progress::close,
                 log::close));
     }
 
-    /** The application, or another overload, can call a hooked method too. */
-    private void atBound(Consumer<CallOfTest> action) {
-        if (Thread.currentThread().equals(test) && calls.size() < MOST_CALLS && lookCount < MOST_LOOKS) {
-            try {
-                CallOfTest.in(LoadedAgent.stackOfHookedMethod(), code)
-                        .filter(call -> call.depth() == 0 && !call.isJob())
-                        .ifPresent(action);
-            } catch (EngineException interrupted) {
-                // The thread is still interrupted, so the test ends.
-                lookCount = MOST_LOOKS;
-            }
+    @Override
+    public void begins() {
+        isComplete &= calls.size() < MOST_CALLS && restingCallCount < MOST_RESTING_CALLS;
+        if (isComplete) {
+            awaitRest();
+            requests.forget();
         }
     }
 
-    private void begin(CallOfTest call) {
-        awaitRest();
-        requests.forget();
+    @Override
+    public boolean ends(CallOfTest call, AnsweredCall answered) {
+        if (isComplete) {
+            add(call, answered);
+        }
+        return false;
     }
 
-    private void end(CallOfTest call) {
-        lookCount++;
+    private void add(CallOfTest call, AnsweredCall answered) {
         State before = state;
         long writesAtReturn = progress.writeCount();
+        boolean isPrompt = promptPlaces.contains(call.place());
+        if (isPrompt) {
+            progressAtRest = progress.count();
+        }
         awaitRest();
-        if (!state.equals(before)) {
-            calls.add(new TestCalls.Call(requests.first().orElse(call.name()), before, state));
-            hasLaterWork |= progress.writeCount() > writesAtReturn;
+        calls.add(new TestCalls.Call(
+                answered.id(), requests.first().orElse(call.name()), call.isJob(), answered.answer(), before, state));
+        if (calls.getLast().changesData()) {
+            restingCallCount += isPrompt ? 0 : 1;
+            if (progress.writeCount() > writesAtReturn) {
+                hasLaterWork = true;
+            } else {
+                promptPlaces.add(call.place());
+            }
             reads.afterWritingCall();
         }
     }
@@ -117,12 +118,13 @@ final class RestingCalls implements AutoCloseable {
             rest.await(restTime);
             progressAtRest = progress.count();
         }
-        state = StateReader.read(world, log).sharingWith(state);
+        State now = StateReader.read(world, log);
+        state = now.equals(state) ? state : now.sharingWith(state);
         reads.atRest();
     }
 
     TestCalls record() {
-        return new TestCalls(List.copyOf(calls), reads.names(), hasLaterWork, reads.hasTestWritten());
+        return new TestCalls(List.copyOf(calls), isComplete, reads.names(), hasLaterWork, reads.hasTestWritten());
     }
 
     @Override

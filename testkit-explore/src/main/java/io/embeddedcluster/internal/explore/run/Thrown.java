@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.DeadlineException;
 import io.embeddedcluster.internal.engine.DefectException;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
+import io.embeddedcluster.internal.source.CallOfTest;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.world.ClusterStateException;
@@ -62,6 +63,8 @@ record Thrown(Optional<Origin> origin, Throwable exception, long nanos, boolean 
                         .anyMatch(frame -> clients.stream().anyMatch(frame.getClassName()::startsWith)),
                 code.filter(known -> stacks.stream()
                                 .anyMatch(stack -> known.isOwnCall(stack, frame -> TestStack.isIn(clients, frame))))
+                        .isPresent(),
+                code.filter(known -> stacks.stream().anyMatch(stack -> CallOfTest.hasApplication(stack, known)))
                         .isPresent());
     }
 }

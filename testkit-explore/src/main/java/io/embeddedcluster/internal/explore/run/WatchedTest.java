@@ -3,15 +3,20 @@ package io.embeddedcluster.internal.explore.run;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.catalog.LongFaults;
+import io.embeddedcluster.internal.explore.record.AnsweredCall;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
+import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Waits;
+import io.embeddedcluster.internal.explore.run.call.CallsToApplication;
 import io.embeddedcluster.internal.explore.run.hold.HeldTest;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;
+import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,7 @@ final class WatchedTest implements AutoCloseable {
     private final HeldTest held;
     private final TestThread thread;
     private final TestWaits waits;
+    private final Optional<CallsToApplication> calls;
     private Duration time = Duration.ZERO;
 
     WatchedTest(FaultRun run, JoinedWorld world, RequestCallers callers, ArmedFaults faults, Rest rest) {
@@ -35,6 +41,31 @@ final class WatchedTest implements AutoCloseable {
         held = run.purpose().hold(rest, run.baselines().hold(), Rest.usual(moments));
         thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
         waits = new TestWaits(moments, callers.code(), wait -> thread.hold(wait.line(), () -> held.after(wait)));
+        calls = LoadedAgent.find()
+                .filter(_ -> !run.baselines().calls().isEmpty())
+                .map(agent -> CallsToApplication.watch(
+                        agent,
+                        run.baselines().calledMethods(),
+                        callers.code().orElseThrow(),
+                        (_, call) -> repeatsAtRest(call, rest)));
+    }
+
+    private boolean repeatsAtRest(AnsweredCall call, Rest rest) {
+        if (run.purpose() != Purpose.REPEAT_CALLS) {
+            return false;
+        }
+        List<TestCalls.Call> usual = run.baselines().calls().stream()
+                .flatMap(sample -> sample.call(call.id()).stream())
+                .filter(TestCalls.Call::changesData)
+                .toList();
+        boolean hasFailed = !usual.isEmpty()
+                && call.answer()
+                        .comparedWith(usual.stream().map(TestCalls.Call::answer).toList())
+                        .isUnusual();
+        if (hasFailed) {
+            rest.await(Rest.usual(moments));
+        }
+        return hasFailed;
     }
 
     private boolean mustEnd() {
@@ -56,6 +87,7 @@ final class WatchedTest implements AutoCloseable {
     @Override
     public void close() {
         waits.close();
+        calls.ifPresent(CallsToApplication::close);
         time = hasLongFault() ? run.elapsed() : run.elapsed().minus(held.uncounted());
         thread.close();
     }
@@ -75,6 +107,11 @@ final class WatchedTest implements AutoCloseable {
     /** {@return as {@link RunReport#time}} */
     Duration time() {
         return time;
+    }
+
+    /** {@return the calls of the test to its application; empty if they are not known} */
+    Optional<List<AnsweredCall>> calls() {
+        return calls.flatMap(CallsToApplication::answered);
     }
 
     Duration longestHold() {

@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.explore.summary;
 
-import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Shard;
@@ -87,7 +87,7 @@ public final class UnusedAcceptances {
         List<Summary.Row> own = rowsOf(line);
         boolean haveAllPassed = shard.equals(Shard.WHOLE)
                 && !own.isEmpty()
-                && own.stream().allMatch(row -> row.result() == Judgment.PASSED);
+                && own.stream().allMatch(row -> row.result().category() == Result.Category.PASSED);
         return Optional.of(" has accepted no find, because its cases have passed.")
                 .filter(any -> haveAllPassed);
     }

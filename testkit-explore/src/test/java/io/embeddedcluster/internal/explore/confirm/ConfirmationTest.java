@@ -26,6 +26,7 @@ class ConfirmationTest {
                 letter == 'O' ? "line 9" : "line 7",
                 false,
                 letter == 'E',
+                false,
                 true,
                 List.of(),
                 List.of());

@@ -46,6 +46,15 @@ class JudgeTest {
             FAILED         | left DOUBLED      | NO_WITNESS
             FAILED         | LOST WRONG STUCK  | NO_WITNESS
             GOT_ERROR      | DOUBLED finding   | NO_WITNESS
+            GOT_ERROR      | honest left       | REPORTED_FAILURE
+            GOT_ERROR      | honest early      | REPORTED_FAILURE
+            WAIT_RAN_OUT   | honest left MOVED | REPORTED_FAILURE
+            GOT_ERROR      | honest bears      | VIOLATION
+            GOT_ERROR      | honest hit        | REACHED_THE_TEST
+            FAILED         | SILENT_LOSS       | VIOLATION
+            FAILED         | early SILENT_LOSS | JUDGED_EARLY
+            FAILED         | DENIED_SUCCESS    | VIOLATION
+            WAIT_RAN_OUT   | FALLBACK          | FELL_BACK
             PASSED         | DOUBLED           | PASSED
             """)
     void findNeedsPositiveEvidence(Ending ending, String facts, Judgment result) {
@@ -55,6 +64,7 @@ class JudgeTest {
                 "line 7",
                 facts.contains("hit"),
                 facts.contains("early"),
+                facts.contains("honest"),
                 facts.contains("left"),
                 facts.contains("finding") ? List.of("lost-write") : List.of(),
                 Stream.of(Difference.Harm.values())
@@ -69,7 +79,7 @@ class JudgeTest {
     @CsvSource({"NONE_CAME, FLAKY", "HAD_NO_TARGET, NO_TARGET"})
     void faultThatHasNotActedIsNotBlamed(Faults faults, Judgment result) {
         assertThat(Judge.of(
-                        new Evidence(faults, Ending.CHECK_FAILED, "", false, false, false, List.of(), List.of()),
+                        new Evidence(faults, Ending.CHECK_FAILED, "", false, false, false, false, List.of(), List.of()),
                         false))
                 .isEqualTo(result);
     }
@@ -81,7 +91,7 @@ class JudgeTest {
                 RecordBuilder.difference(Difference.Harm.DOUBLED), RecordBuilder.difference(Difference.Harm.STUCK));
 
         assertThat(FindKind.of(new Evidence(
-                        Evidence.Faults.WERE_UNDONE, ending, "", false, false, hasWorkLeft, List.of(), both)))
+                        Evidence.Faults.WERE_UNDONE, ending, "", false, false, false, hasWorkLeft, List.of(), both)))
                 .isEqualTo(kind);
     }
 }

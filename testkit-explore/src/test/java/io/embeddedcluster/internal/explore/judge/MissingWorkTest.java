@@ -39,6 +39,7 @@ class MissingWorkTest {
                 new OwnCalls(Set.of(), true),
                 0,
                 0,
+                null,
                 null);
 
         assertThat(MissingWork.of(usual, Map.of(RecordBuilder.step("SET"), count), LongUnaryOperator.identity()))

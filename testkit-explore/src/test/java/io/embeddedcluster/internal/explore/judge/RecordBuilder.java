@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.edge.Phrase;
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.explore.record.AnsweredCall;
 import io.embeddedcluster.internal.explore.record.FailureRecord;
 import io.embeddedcluster.internal.explore.record.FailureRecord.Origin;
 import io.embeddedcluster.internal.explore.record.FaultRecord;
@@ -73,6 +74,11 @@ public final class RecordBuilder {
 
     @Nullable
     List<TestCalls> calls;
+
+    @Nullable
+    List<AnsweredCall> answers;
+
+    Set<String> reads = Set.of();
 
     /** Replaces the state of the rows. */
     @Nullable
@@ -154,6 +160,7 @@ public final class RecordBuilder {
                 new OwnCalls(Set.of("orders"), true),
                 2,
                 lineAfterLoops,
+                reads,
                 calls);
     }
 
@@ -172,7 +179,8 @@ public final class RecordBuilder {
         StepLog.Kind inserts = new StepLog.Kind(
                 INSERT, StepLog.Form.REQUEST, "db", RequestRole.WRITES, true, false, nanos.size(), nanos, 0);
         return record(new FailureRecord(
-                new FailureRecord.Failure(origin, "line 7", anomalies, 7, second(12), isFromClient, isFromOwnCall),
+                new FailureRecord.Failure(
+                        origin, "line 7", anomalies, 7, second(12), isFromClient, isFromOwnCall, false),
                 waits,
                 new Steps(
                         Stream.concat(Stream.of(inserts), furtherSteps.stream()).toList(),
@@ -181,8 +189,8 @@ public final class RecordBuilder {
                         refusedNanos),
                 sends(),
                 traces,
-                new FailureRecord.Surroundings(
-                        keepsApplication, false, hasOnlyListenersOfTest, Duration.ofSeconds(5))));
+                new FailureRecord.Surroundings(keepsApplication, false, hasOnlyListenersOfTest, Duration.ofSeconds(5)),
+                answers));
     }
 
     /** {@return the record if the test waits in vain for its second row} */

@@ -61,6 +61,7 @@ public final class Outcomes {
                 "",
                 againstSkippedTime,
                 Set.of(),
+                Set.of(),
                 staticSizes,
                 1);
         return Outcome.passed(baseline, Picture.NONE).with(new SeenStores(Set.of(stores), true));

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan.agenda;
 
+import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
@@ -150,7 +151,9 @@ public final class Agenda {
 
     /** Takes note of the first run of a case. */
     public void learn(Case tried, Result result, Optional<RunReport> run) {
-        if (result.isJudged() && result != Judgment.PASSED && tried.aims().size() == 1) {
+        if (result.isJudged()
+                && result.category() != Result.Category.PASSED
+                && tried.aims().size() == 1) {
             failed.add(tried.withoutCall());
         }
         hasFind |= result.isFind();
@@ -171,7 +174,8 @@ public final class Agenda {
                 worths.merge(key, hasNews ? WORTH_OF_NEWS : 0, Double::sum);
                 costs.merge(key, 1.0 + runReport.time().dividedBy(TIME_PER_COST), Double::sum);
             });
-            if (result == Judgment.PASSED || result == Judgment.DIVERTED) {
+            if (result == Judgment.PASSED
+                    || (!result.showsBug() && runReport.evidence().has(Difference.Harm.MOVED))) {
                 runReport.secondFaults().forEach(second -> add(tried.then(second.aim()), second));
             }
         });

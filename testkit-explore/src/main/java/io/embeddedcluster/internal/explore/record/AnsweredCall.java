@@ -1,0 +1,14 @@
+package io.embeddedcluster.internal.explore.record;
+
+import java.io.Serializable;
+
+/** One call of the test to its application that has ended. Its times are times of {@link System#nanoTime}. */
+public record AnsweredCall(CallId id, Answer answer, long beginNanos, long endNanos) implements Serializable {
+
+    /** {@return whether a fault has come during this call, or has still lasted} */
+    public boolean hasMet(FaultRecord fault) {
+        Long recoveredNanos = fault.recoveredNanos();
+        return fault.requireHit().nanos() - endNanos <= 0
+                && (recoveredNanos == null || recoveredNanos - beginNanos >= 0);
+    }
+}
