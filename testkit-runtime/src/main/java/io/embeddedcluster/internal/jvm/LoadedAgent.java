@@ -62,7 +62,7 @@ public final class LoadedAgent {
 
     /** Sees the bounds of calls, on the calling thread. No method may throw. */
     public interface Bounds {
-        /** @param objects the object of the call, which is null for a static method, and then the arguments */
+        /** Gets the object of a call, which is null for a static method, and then the arguments. */
         void begins(@Nullable Object[] objects);
 
         /**

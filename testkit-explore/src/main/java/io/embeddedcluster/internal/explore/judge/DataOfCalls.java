@@ -20,7 +20,7 @@ final class DataOfCalls {
 
     /** How much of the work of one call the state has. */
     sealed interface Extent {
-        /** @param hasWork false if the testkit sees no work of this call in any run */
+        /** The state is as before the call. Without {@code hasWork}, the testkit sees no work of this call in any run. */
         record Undone(boolean hasWork) implements Extent {}
 
         record Whole() implements Extent {}
@@ -39,7 +39,7 @@ final class DataOfCalls {
     private final List<State> asked;
     private final State state;
     private final Mask mask;
-    private final Map<State, ValueCounts> counted = new IdentityHashMap<>();
+    private final IdentityHashMap<State, ValueCounts> counted = new IdentityHashMap<>();
     private final Set<Place> readPlaces;
     private final ValueCounts own;
 
