@@ -132,7 +132,10 @@ record FollowedMessage(Place source, MessageTrail trail, MessageTrail usual, lon
 
     private String words(MessageTrail.Stop end) {
         if (end.stage() == Stage.CONFIRMED) {
-            return ", and the consumer confirmed it" + (end.micros() < faultMicros ? " before the fault" : "");
+            return (trail.deliveryMicros().isEmpty()
+                            ? ", and the consumer skipped it"
+                            : ", and the consumer confirmed it")
+                    + (end.micros() < faultMicros ? " before the fault" : "");
         }
         return end.stage() == Stage.TAKEN ? ", and needed no confirmation" : ", and then dropped it";
     }

@@ -15,8 +15,8 @@ public final class FailureText {
     private static final Pattern LAMBDA_OF_WAIT =
             Pattern.compile("^\\S+: Assertion condition defined as a ([Ll]ambda expression in )?\\S+\\s+");
 
-    /** An assertion about an exception or a future can have a stack trace in its message. */
-    private static final Pattern FRAME = Pattern.compile("(?m)^\\s+(at \\S+\\(.*\\)|\\.\\.\\. \\d+ more)$");
+    /** An assertion about an exception or a future can have a stack trace in its message. Mockito lists the place of each call. */
+    private static final Pattern FRAME = Pattern.compile("(?m)^(\\s+|-> )(at \\S+\\(.*\\)|\\.\\.\\. \\d+ more)$");
 
     private FailureText() {}
 

@@ -23,6 +23,16 @@ class FailureTextTest {
                 .hasSizeLessThan(400);
     }
 
+    @Test
+    void verificationOfAMockKeepsItsCounts() {
+        String place = "-> at com.example.shop.shipping.ShippingListener.onOrder(ShippingListener.java:18)\n";
+        AssertionError failure = new AssertionError(
+                "\nmailer.send(\"coat\");\nWanted 1 time:\n" + place + "But was 4 times:\n" + place.repeat(4));
+
+        assertThat(FailureText.consequence(failure))
+                .isEqualTo("mailer.send(\"coat\"); Wanted 1 time: But was 4 times:");
+    }
+
     /** Awaitility has changed the spelling in 4.4. */
     @ParameterizedTest
     @ValueSource(strings = {"Lambda", "lambda"})
