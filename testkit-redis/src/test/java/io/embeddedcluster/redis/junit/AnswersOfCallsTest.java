@@ -6,6 +6,7 @@ import static io.embeddedcluster.redis.junit.Explorations.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.redis.RedisCluster;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
@@ -175,6 +176,7 @@ class AnswersOfCallsTest {
     }
 
     @Test
+    @Tag("comparison")
     void swallowedErrorFailsTheBuildInRealTime() {
         assertThat(Explorations.failures(run(AddTestCase.class, ONLY_LOSSES, "reaction=" + Reaction.RETURN_TRUE)))
                 .singleElement()
@@ -195,6 +197,7 @@ class AnswersOfCallsTest {
     }
 
     @Test
+    @Tag("comparison")
     void eachRoundOfALongLoopIsJudged() {
         assertThat(explore(LoopTestCase.class, Reaction.THROW))
                 .contains("6 passed, 0 with a bug, 0 not judged")
@@ -225,6 +228,14 @@ class AnswersOfCallsTest {
                 .contains("4 passed, 0 with a bug, 0 not judged");
         assertThat(explore(CountingBatchTestCase.class, Reaction.THROW))
                 .contains("HALF DONE  Cart.countAll has failed. Key counts has ");
+    }
+
+    @Test
+    @Tag("comparison")
+    void secondFaultOfAPairSparesTheRepeat() {
+        assertThat(summary(
+                        run(IdempotentBatchTestCase.class, ONLY_WARN, ExplorationSpec.CASES + "=close-after then .*")))
+                .contains(" 0 with a bug", "passed with a reported failure: close-after then lose-answer");
     }
 
     static class FallbackTestCase extends OfCart {
@@ -258,6 +269,7 @@ class AnswersOfCallsTest {
     }
 
     @Test
+    @Tag("comparison")
     void cacheThatDropsItsWriteIsNotBlamed() {
         assertThat(explore(CacheTestCase.class, Reaction.THROW)).contains(" 0 with a bug", "key title:coat lacks");
     }
@@ -282,6 +294,7 @@ class AnswersOfCallsTest {
     }
 
     @Test
+    @Tag("comparison")
     void statusIsTheAnswerOfACallOverHttp() {
         assertThat(explore(WebTestCase.class, Reaction.THROW)).contains("4 passed, 0 with a bug, 0 not judged");
         assertThat(explore(WebTestCase.class, Reaction.RETURN_TRUE))

@@ -81,8 +81,10 @@ public final class Suspect {
         boolean isCompleted = report.evidence().differences().stream().anyMatch(HalfOfCall.class::isInstance)
                 && execute(FaultRun.further(planned, search.baselines(), Purpose.REPEAT_CALLS))
                         .runReport()
-                        .filter(again -> again.notes().isEmpty()
-                                && Judge.of(again.evidence(), false).category() == Result.Category.PASSED)
+                        .filter(again ->
+                                !again.hits().isEmpty() && again.notes().isEmpty())
+                        .filter(again ->
+                                again.evidence().hasPassed() || again.evidence().isHonest())
                         .isPresent();
         return Optional.of(new JudgedCase(Judgment.REPORTED_FAILURE, first.text(), List.of(), "", first.page()))
                 .filter(_ -> isCompleted);

@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.explore.run.call.CallsToApplication;
 import io.embeddedcluster.internal.explore.run.hold.HeldTest;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.rest.Rest;
@@ -63,6 +64,8 @@ final class WatchedTest implements AutoCloseable {
                         .comparedWith(usual.stream().map(TestCalls.Call::answer).toList())
                         .isUnusual();
         if (hasFailed) {
+            // The second fault of a pair must not hit the repeat.
+            faults.all().stream().filter(fault -> fault.hit().isEmpty()).forEach(ArmedFault::disarm);
             rest.await(Rest.usual(moments));
         }
         return hasFailed;
