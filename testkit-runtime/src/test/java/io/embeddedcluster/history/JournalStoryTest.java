@@ -2,6 +2,7 @@ package io.embeddedcluster.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class JournalStoryTest {
 
     private void add(String node, String kind, String detail, boolean isByTest) {
         int sequence = entries.size();
-        entries.add(new JournalEntry(sequence, sequence * 10L, node, kind, detail, isByTest));
+        entries.add(new RecordedEntry(sequence, sequence * 10L, node, kind, detail, isByTest));
     }
 
     private List<String> story(int lines) {

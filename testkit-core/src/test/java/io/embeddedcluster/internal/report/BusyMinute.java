@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.report;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -50,8 +51,8 @@ final class BusyMinute extends StagedCluster {
             at(0, broker(partition, 0), "leader-began", "topicPartition=orders-" + partition + " leaderEpoch=0");
         }
         at(0, "broker-3", "controller-elected", "node=3 controllerEpoch=1");
-        at(10_000, "cluster", "fault", "broker-2 lags by 20 ms");
-        at(20_000, "cluster", "heal", "broker-2 lags by 20 ms fired=4000");
+        at(10_000, new FaultStep.Begin("broker-2 lags by 20 ms", FaultStep.Effect.STEADY));
+        at(20_000, new FaultStep.End("broker-2 lags by 20 ms", 4000));
         at(KILL_MICROS / 1_000, "broker-1", "kill", "");
         at(ELECTION_MICROS / 1_000, "broker-3", "leader-elected", "topicPartition=orders-0 leader=2 unclean=true");
         at(ELECTION_MICROS / 1_000, "broker-2", "leader-began", "topicPartition=orders-0 leaderEpoch=1");

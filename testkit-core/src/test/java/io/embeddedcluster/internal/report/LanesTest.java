@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.journal.FaultStep;
 import io.embeddedcluster.internal.report.PageFacts.Lane;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -120,10 +121,10 @@ class LanesTest {
 
     @Test
     void faultLastsUntilItIsHealedOrTheRunEnds() {
-        cluster.at(0, "cluster", "fault", "faults.schedule(7L)");
-        cluster.at(1, "cluster", "fault", "lag");
-        cluster.at(2, "cluster", "fault", "lag");
-        cluster.at(3, "cluster", "heal", "lag fired=9");
+        cluster.at(0, new FaultStep.Begin("faults.schedule(7L)", FaultStep.Effect.PLAN));
+        cluster.at(1, new FaultStep.Begin("lag", FaultStep.Effect.STEADY));
+        cluster.at(2, new FaultStep.Begin("lag", FaultStep.Effect.STEADY));
+        cluster.at(3, new FaultStep.End("lag", 9));
         cluster.at(4, "cluster", "reset", "connections=2");
 
         assertThat(told(run().faults()))

@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.report;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,9 +11,14 @@ import java.util.Optional;
 /** A run whose work ends after 100 ms. With its fault, an order is never shipped, and the test waits for 30 s. */
 final class LostOrder extends StagedCluster {
 
-    static final String AIM = "wait for the moment of lose-answer at ACK of queue orders, call 1";
-    static final String HIT =
-            "lose-answer at ACK of queue orders, call 1: just after ACK of queue orders (call 1), the answer was lost";
+    static final FaultStep.Begin AIM = new FaultStep.Begin(
+            "wait for the moment of lose-answer at ACK of queue orders, call 1", FaultStep.Effect.PLAN);
+    static final FaultStep.Hit HIT = new FaultStep.Hit(
+            AIM.fault(),
+            "lose-answer at ACK",
+            "lose-answer at ACK of queue orders, call 1",
+            "just after ACK of queue orders (call 1), the answer was lost");
+
     static final List<String> FUNCTIONS = List.of("open", "declare", "bind", "consume", "qos", "ack");
 
     private final boolean hasFault;
@@ -25,12 +31,12 @@ final class LostOrder extends StagedCluster {
             operations.add(new Operation(connection, "sql-1", "open", "", "", Outcome.OK, 66_000, 66_000));
         }
         if (hasFault) {
-            at(5, "cluster", "fault", AIM);
-            at(70, "cluster", "fault-fired", HIT);
+            at(5, AIM);
+            at(70, HIT);
             for (long millis = 100; millis < 30_000; millis += 100) {
                 add("heartbeat", "", "", millis);
             }
-            at(30_000, "cluster", "heal", AIM + " fired=1");
+            at(30_000, new FaultStep.End(AIM.fault(), 1));
         } else {
             add("effect", "shipped", "value=order-1", 80);
             endAt(100);

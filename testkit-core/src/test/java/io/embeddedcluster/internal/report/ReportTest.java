@@ -9,6 +9,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -128,8 +129,8 @@ class ReportTest {
     @Test
     void faultAtAMomentCountsOnlyIfItHasCome() {
         StagedCluster waiting = new StagedCluster();
-        waiting.at(5, "cluster", "fault", LostOrder.AIM);
-        waiting.at(6, "cluster", "fault-fired", "delay of 1 s: ACK of 127.0.0.1:4711");
+        waiting.at(5, LostOrder.AIM);
+        waiting.at(6, new FaultStep.Firing("delay of 1 s", "delay of 1 s: ACK of 127.0.0.1:4711"));
 
         assertThat(hits(waiting)).isEmpty();
         assertThat(hits(new LostOrder(true))).containsExactly("lose-answer at ACK 70000");
@@ -145,9 +146,12 @@ class ReportTest {
     @Test
     void hitHasTheNameOfItsFaultIfTwoFaultsWaitAtOneMoment() {
         StagedCluster cluster = new StagedCluster();
-        cluster.at(5, "cluster", "fault", LostOrder.AIM.replace("lose-answer", "close-after"));
-        cluster.at(5, "cluster", "fault", LostOrder.AIM);
-        cluster.at(6, "cluster", "fault-fired", LostOrder.HIT);
+        cluster.at(
+                5,
+                new FaultStep.Begin(
+                        LostOrder.AIM.fault().replace("lose-answer", "close-after"), FaultStep.Effect.PLAN));
+        cluster.at(5, LostOrder.AIM);
+        cluster.at(6, LostOrder.HIT);
 
         assertThat(hits(cluster)).containsExactly("lose-answer at ACK 6000");
     }
@@ -158,8 +162,8 @@ class ReportTest {
         for (int index = 0; index < 10_000; index++) {
             cluster.operations.add(effect("", index * 1_000L));
         }
-        cluster.at(5, "cluster", "fault", LostOrder.AIM);
-        cluster.at(4_000, "cluster", "fault-fired", LostOrder.HIT);
+        cluster.at(5, LostOrder.AIM);
+        cluster.at(4_000, LostOrder.HIT);
 
         assertThat(new PageFactsReader(cluster, PageFactsReader.Depth.PASSED_CASE)
                         .read("", "", 0)

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class HistoryCommands {
     }
 
     private static JournalEntry withoutSecrets(JournalEntry entry) {
-        return new JournalEntry(
+        return new RecordedEntry(
                 entry.sequence(),
                 entry.clusterMillis(),
                 entry.node(),

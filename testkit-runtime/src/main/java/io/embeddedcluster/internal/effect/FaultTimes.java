@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.effect;
 
 import io.embeddedcluster.history.JournalEntry;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,10 +43,16 @@ public final class FaultTimes {
         return spans.stream().anyMatch(span -> span.firstMillis() <= endMillis && beginMillis <= span.lastMillis());
     }
 
+    private static boolean isPlan(JournalEntry entry) {
+        return FaultStep.of(entry, FaultStep.Begin.class)
+                .filter(begin -> begin.effect() == FaultStep.Effect.PLAN)
+                .isPresent();
+    }
+
     private static List<Span> spans(List<JournalEntry> entries) {
-        Map<Long, JournalEntry> heals = FaultEntries.heals(entries);
+        Map<Long, JournalEntry> heals = FaultStep.ends(entries);
         return entries.stream()
-                .filter(entry -> KINDS.contains(entry.kind()) && !FaultEntries.isPlan(entry))
+                .filter(entry -> KINDS.contains(entry.kind()) && !isPlan(entry))
                 .map(entry -> {
                     JournalEntry end = entry.kind().equals("fault") ? heals.get(entry.sequence()) : entry;
                     return new Span(entry.clusterMillis(), end == null ? Long.MAX_VALUE : end.clusterMillis());

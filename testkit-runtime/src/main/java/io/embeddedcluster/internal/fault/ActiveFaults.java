@@ -7,7 +7,7 @@ import io.embeddedcluster.internal.effect.NothingComparedException;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,26 +84,31 @@ public final class ActiveFaults {
     }
 
     /**
-     * Adds a fault that has begun already.
+     * Adds a steady fault that has begun already.
      *
      * @param injected what the engine does; it is ended only once
      */
     public Fault add(String description, InjectedFault injected) {
-        return add(new ActiveFault(description, injected, true));
+        return add(description, FaultStep.Effect.STEADY, injected);
+    }
+
+    /** Adds a fault that has begun already, and says how it acts. */
+    public Fault add(String description, FaultStep.Effect effect, InjectedFault injected) {
+        return add(new ActiveFault(description, injected, true), effect);
     }
 
     /** As {@link #add}, but {@link #all} leaves the fault out. */
     public Fault addUnlisted(String description, InjectedFault injected) {
-        return add(new ActiveFault(description, injected, false));
+        return add(new ActiveFault(description, injected, false), FaultStep.Effect.STEADY);
     }
 
-    private Fault add(ActiveFault fault) {
+    private Fault add(ActiveFault fault, FaultStep.Effect effect) {
         synchronized (active) {
             active.add(fault);
         }
         endChain();
         unfired.add(fault, fault::complaint);
-        engine.record("fault", fault.description);
+        engine.journal().record("cluster", new FaultStep.Begin(fault.description, effect));
         return fault;
     }
 
@@ -293,7 +298,7 @@ public final class ActiveFaults {
                 whenClosed.run();
             }
             long count = injected.timesFired();
-            engine.record("heal", description + FaultEntries.FIRED + count);
+            engine.journal().record("cluster", new FaultStep.End(description, count));
             if (count > 0) {
                 unfired.remove(this);
             }

@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.internal.engine.CertificateFlaw;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 
 /** Gives one node wrong or renewed certificates. Threading: any thread but an event loop. */
 record CertificateInjector(Engine engine, ActiveFaults active, String node) implements CertificateFaults {
@@ -30,14 +30,16 @@ record CertificateInjector(Engine engine, ActiveFaults active, String node) impl
 
     @Override
     public Fault renewed() {
-        String description = FaultEntries.CERTIFICATE + node + " is renewed";
+        String description = "certificate of " + node + " is renewed";
         active.require(NodeCapability.CERTIFICATE_FAULTS, description);
-        return active.add(description, engine.certificates().renew(node));
+        return active.add(
+                description, FaultStep.Effect.UNSEEN, engine.certificates().renew(node));
     }
 
     private Fault show(String what, CertificateFlaw flaw) {
-        String description = FaultEntries.CERTIFICATE + node + " " + what;
+        String description = "certificate of " + node + " " + what;
         active.require(NodeCapability.CERTIFICATE_FAULTS, description);
-        return active.add(description, engine.certificates().show(node, flaw));
+        return active.add(
+                description, FaultStep.Effect.UNSEEN, engine.certificates().show(node, flaw));
     }
 }

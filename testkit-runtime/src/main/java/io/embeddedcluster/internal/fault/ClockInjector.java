@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.engine.ClockError;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.time.Duration;
 
 /** Injects faults into the wall clock of one node. Threading: any thread but an event loop. */
@@ -44,9 +44,9 @@ public record ClockInjector(Engine engine, ActiveFaults active, String node) imp
     }
 
     private Fault goWrong(String how, ClockError error) {
-        String description = FaultEntries.CLOCK + node + " " + how;
+        String description = "clock of " + node + " " + how;
         active.require(NodeCapability.CLOCK_FAULTS, description);
-        return active.add(description, engine.clocks().disturb(node, error))
+        return active.add(description, FaultStep.Effect.UNSEEN, engine.clocks().disturb(node, error))
                 .mayNotFire(); // the node decides when it reads its clock
     }
 }

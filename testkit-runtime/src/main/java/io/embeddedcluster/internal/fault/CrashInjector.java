@@ -8,7 +8,7 @@ import io.embeddedcluster.internal.engine.CrashFault;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.NodeCapability;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.Set;
 
 /**
@@ -51,10 +51,11 @@ public record CrashInjector(Engine engine, ActiveFaults active, Set<String> node
     }
 
     private Fault end(String what, Capability capability, boolean losesPower) {
-        String description = FaultEntries.withFirings(what, nodes, event) + firing;
+        String description = what + " of " + nodes + " at " + event + firing;
         active.require(NodeCapability.EVENTS, description);
         active.require(capability, description);
         CrashFault fault = new CrashFault(event.matches(), firing, losesPower);
-        return active.add(description, engine.processes().crash(nodes, description, fault));
+        return active.add(
+                description, FaultStep.Effect.FIRINGS, engine.processes().crash(nodes, description, fault));
     }
 }

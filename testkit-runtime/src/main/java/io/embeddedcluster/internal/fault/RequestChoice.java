@@ -10,7 +10,7 @@ import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.RequestFault;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -116,20 +116,20 @@ public final class RequestChoice {
         };
         InjectedFault injected = engine.edges()
                 .disturb(nodes, description, new RequestFault(chosen, firing, ofRequest, ofAnswer, killsNode));
-        Fault fault = active.add(description, injected);
+        Fault fault = active.add(description, FaultStep.Effect.FIRINGS, injected);
         active.explain(fault, others::explain, whenEnded);
         return fault;
     }
 
     RequestLog record() {
-        String description = describe(FaultEntries.LOG);
+        String description = describe("record");
         RecordedRequests recorded = new RecordedRequests();
         InjectedFault watch = engine.edges().watch(nodes, description, this::contains, firing, recorded::add);
-        return recorded.during(UnfiredFaults.ignoring(() -> active.add(description, watch)));
+        return recorded.during(UnfiredFaults.ignoring(() -> active.add(description, FaultStep.Effect.PLAN, watch)));
     }
 
     private String describe(String what) {
-        StringBuilder description = new StringBuilder(FaultEntries.withFirings(what, request, nodes));
+        StringBuilder description = new StringBuilder(what + " of " + request + " at " + nodes);
         about.forEach((kind, subject) ->
                 description.append(' ').append(kind).append('=').append(subject.name()));
         String text = description.append(firing).toString();

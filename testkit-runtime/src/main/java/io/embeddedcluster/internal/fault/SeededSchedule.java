@@ -8,7 +8,7 @@ import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Polling;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +145,8 @@ public record SeededSchedule(
                 schedule.close();
             }
         });
-        listed.complete(UnfiredFaults.ignoring(() -> first.get(0).active.add(toString(), new Turns(nemesis, stop))));
+        listed.complete(UnfiredFaults.ignoring(
+                () -> first.get(0).active.add(toString(), FaultStep.Effect.PLAN, new Turns(nemesis, stop))));
         return new Running(listed.join(), nemesis::mustLast);
     }
 
@@ -193,7 +194,7 @@ public record SeededSchedule(
 
     @Override
     public String toString() {
-        StringBuilder code = new StringBuilder(FaultEntries.SCHEDULE + seed + "L)");
+        StringBuilder code = new StringBuilder("faults.schedule(" + seed + "L)");
         if (isInOrder || !kinds.isEmpty()) {
             code.append(isInOrder ? ".inOrder(" : ".with(")
                     .append(String.join(", ", kinds.stream().map(Enum::name).toList()))

@@ -2,7 +2,8 @@ package io.embeddedcluster.internal.history;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the entries of a journal that belong to a finding. An entry must concern one of the finding's nodes or clients, and must have
@@ -54,7 +56,7 @@ public final class CauseSearch {
                 .map(JournalEntry::node)
                 .filter(node -> !node.equals("cluster"))
                 .collect(Collectors.toSet());
-        this.heals = FaultEntries.heals(entries);
+        this.heals = FaultStep.ends(entries);
     }
 
     private static Stream<String> namesIn(String text) {
@@ -117,7 +119,7 @@ public final class CauseSearch {
         private final Deque<JournalEntry> causes = new ArrayDeque<>();
         private final Set<String> parties;
         private final long beginMillis;
-        private final Set<String> firings = new HashSet<>();
+        private final Set<FaultStep> firings = new HashSet<>();
 
         /** The nodes whose state at the beginning of the finding is known. */
         private final Set<String> settled = new HashSet<>();
@@ -131,11 +133,12 @@ public final class CauseSearch {
 
         boolean accepts(JournalEntry entry) {
             boolean isEarlier = entry.clusterMillis() < beginMillis;
-            if (entry.kind().equals("fault-fired")) {
-                return !isEarlier && concernsParties(entry) && firings.add(entry.detail());
+            FaultStep step = RecordedEntry.of(entry).step().orElse(null);
+            if (step instanceof FaultStep.Firing || step instanceof FaultStep.Hit) {
+                return !isEarlier && concernsParties(entry) && firings.add(step);
             }
-            if (entry.kind().equals("fault")) {
-                return acceptsFault(entry);
+            if (step instanceof FaultStep.Begin begin) {
+                return acceptsFault(entry, begin);
             }
             if (OUTAGES.contains(entry.kind()) || RETURNS.contains(entry.kind())) {
                 return parties.contains(entry.node())
@@ -153,18 +156,23 @@ public final class CauseSearch {
             return isAccepted;
         }
 
-        private boolean acceptsFault(JournalEntry fault) {
-            if (!FaultEntries.leavesTrace(fault)) {
-                return false;
-            }
-            if (FaultEntries.hasFirings(fault)) {
-                return firings.stream().anyMatch(firing -> firing.startsWith(fault.detail()));
-            }
-            JournalEntry heal = heals.get(fault.sequence());
-            return concernsParties(fault)
-                    && (heal == null
-                            || (heal.clusterMillis() >= beginMillis
-                                    && !heal.detail().endsWith(FaultEntries.FIRED + 0)));
+        private boolean acceptsFault(JournalEntry entry, FaultStep.Begin begin) {
+            return switch (begin.effect()) {
+                case PLAN, UNSEEN -> false;
+                case FIRINGS ->
+                    firings.stream().anyMatch(firing -> firing.fault().equals(begin.fault()));
+                case STEADY -> concernsParties(entry) && !wasOver(heals.get(entry.sequence()));
+            };
+        }
+
+        /** {@return whether a fault has ended before the finding, or without any effect} */
+        private boolean wasOver(@Nullable JournalEntry heal) {
+            return heal != null
+                    && (heal.clusterMillis() < beginMillis
+                            || FaultStep.of(heal, FaultStep.End.class)
+                                            .orElseThrow()
+                                            .timesFired()
+                                    == 0);
         }
 
         /** An entry that names neither a client nor a node, such as that of a planted bug, concerns all. */

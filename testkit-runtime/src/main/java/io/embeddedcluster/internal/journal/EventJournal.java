@@ -111,13 +111,22 @@ public final class EventJournal implements Journal {
         record(node, kind, detail, true);
     }
 
-    private synchronized JournalEntry record(String node, String kind, String detail, boolean isByTest) {
+    /** Records a step of a fault. */
+    public void record(String node, FaultStep step) {
+        add(new RecordedEntry(0, 0, node, step));
+    }
+
+    private JournalEntry record(String node, String kind, String detail, boolean isByTest) {
+        return add(new RecordedEntry(0, 0, node, kind, detail, isByTest));
+    }
+
+    private synchronized JournalEntry add(RecordedEntry unplaced) {
         long micros = nowMicros();
-        Deque<Numbered> events = isByTest ? byTest : byCluster;
+        Deque<Numbered> events = unplaced.isByTest() ? byTest : byCluster;
         if (events.size() == CAPACITY) {
             events.removeFirst();
         }
-        JournalEntry event = new JournalEntry(nextSequence++, micros / 1_000L, node, kind, detail, isByTest);
+        JournalEntry event = unplaced.at(nextSequence++, micros / 1_000L);
         events.addLast(new Numbered(NEXT_NUMBER.getAndIncrement(), micros, event));
         Wakeups.raise();
         return event;

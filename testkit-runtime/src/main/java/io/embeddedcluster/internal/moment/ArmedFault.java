@@ -12,7 +12,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.UnfiredFaults;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import io.embeddedcluster.internal.journal.Wakeups;
 import io.embeddedcluster.internal.source.TestStack;
 import io.embeddedcluster.internal.text.Shown;
@@ -118,7 +118,7 @@ public final class ArmedFault implements Moments.Listener {
         return moments.members()
                 .get(0)
                 .active()
-                .add(FaultEntries.AIM + aim, InjectedFault.of(() -> hit == null ? 0 : 1, () -> {
+                .add(description(), FaultStep.Effect.PLAN, InjectedFault.of(() -> hit == null ? 0 : 1, () -> {
                     synchronized (this) {
                         closed.complete(true);
                     }
@@ -133,6 +133,10 @@ public final class ArmedFault implements Moments.Listener {
                         throw failure;
                     });
                 }));
+    }
+
+    private String description() {
+        return "wait for the moment of " + aim;
     }
 
     /** From now on, the fault does not come any more. A fault that has come goes on. */
@@ -249,7 +253,12 @@ public final class ArmedFault implements Moments.Listener {
         hit = now;
         whenFired.run();
         moments.members().forEach(member -> member.active().noteAction(ended));
-        occurrence.member().engine().record("fault-fired", aim + FaultEntries.BEFORE_STORY + now.story());
+        String title = aim.fault() + " at " + aim.moment().split("[ ,]", 2)[0];
+        occurrence
+                .member()
+                .engine()
+                .journal()
+                .record("cluster", new FaultStep.Hit(description(), title, aim.toString(), now.story()));
         // The thread must not join the group of an instance, whose threads a kill interrupts.
         Thread thread = new Thread(
                 group, () -> UnfiredFaults.runIgnoring(() -> act(faultType, held)), "embedded-cluster-fault");

@@ -2,7 +2,8 @@ package io.embeddedcluster.internal.report;
 
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.journal.Details;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.internal.journal.Vocabularies;
 import io.embeddedcluster.internal.report.PageFacts.Lane;
 import io.embeddedcluster.internal.report.Span.Kind;
@@ -13,8 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Learns when each fault began and ended. A node that is down or paused counts as a fault. */
@@ -25,13 +24,7 @@ final class FaultSpans {
             .flatMap(vocabulary -> vocabulary.momentaryFaults().stream())
             .collect(Collectors.toSet());
 
-    /** The groups are the fault at its moment, as users write it; the name of the fault; and the request. */
-    private static final Pattern AIM = Pattern.compile("^" + FaultEntries.AIM + "((\\S+) at ([^ ,]+).*, call \\d+)$");
-
     private final List<Span> spans = new ArrayList<>();
-
-    /** The faults that still wait for their moments, as in {@code lose-answer at INCR of key count, call 1}. */
-    private final List<MatchResult> aims = new ArrayList<>();
 
     private final ToLongFunction<JournalEntry> exactMicros;
 
@@ -43,7 +36,7 @@ final class FaultSpans {
     static List<Span> of(
             List<JournalEntry> journal, List<Lane> nodes, long endMicros, ToLongFunction<JournalEntry> exactMicros) {
         FaultSpans faults = new FaultSpans(exactMicros);
-        Map<Long, JournalEntry> heals = FaultEntries.heals(journal);
+        Map<Long, JournalEntry> heals = FaultStep.ends(journal);
         journal.forEach(entry -> faults.read(entry, Optional.ofNullable(heals.get(entry.sequence())), endMicros));
         nodes.forEach(faults::addOutages);
         faults.spans.sort(Comparator.comparingLong(Span::beginMicros));
@@ -52,25 +45,20 @@ final class FaultSpans {
 
     private void read(JournalEntry entry, Optional<JournalEntry> heal, long endMicros) {
         long micros = Details.micros(entry);
-        if (entry.kind().equals("fault")) {
-            Kind kind = FaultEntries.isPlan(entry) ? Kind.PLAN : Kind.FAULT;
-            String count = heal.map(end -> end.detail().substring(entry.detail().length() + 1))
+        FaultStep step = RecordedEntry.of(entry).step().orElse(null);
+        if (step instanceof FaultStep.Begin(String fault, FaultStep.Effect effect)) {
+            String count = heal.flatMap(end -> FaultStep.of(end, FaultStep.End.class))
+                    .map(FaultStep.End::count)
                     .orElse("");
             spans.add(new Span(
-                    kind,
-                    entry.detail(),
+                    effect == FaultStep.Effect.PLAN ? Kind.PLAN : Kind.FAULT,
+                    fault,
                     "",
                     count,
                     micros,
                     heal.map(Details::micros).orElse(endMicros)));
-            AIM.matcher(entry.detail()).results().forEach(aims::add);
-        } else if (entry.kind().equals("heal")) {
-            aims.removeIf(aim -> entry.detail().equals(aim.group() + FaultEntries.FIRED + 0));
-        } else if (entry.kind().equals("fault-fired")) {
-            aims.stream()
-                    .filter(aim -> entry.detail().startsWith(aim.group(1) + FaultEntries.BEFORE_STORY))
-                    .findFirst()
-                    .ifPresent(aim -> addHit(entry, aim));
+        } else if (step instanceof FaultStep.Hit hit) {
+            addHit(exactMicros.applyAsLong(entry), hit);
         } else if (MOMENTS.contains(entry.kind())) {
             String label = entry.node().equals("cluster") ? entry.kind() : entry.kind() + " of " + entry.node();
             spans.add(Span.at(micros, Kind.FAULT, label, "", entry.detail()));
@@ -78,13 +66,10 @@ final class FaultSpans {
     }
 
     /** A hit ends the wait of its fault. */
-    private void addHit(JournalEntry entry, MatchResult aim) {
-        long micros = exactMicros.applyAsLong(entry);
-        aims.remove(aim);
+    private void addHit(long micros, FaultStep.Hit hit) {
         spans.replaceAll(
-                span -> span.label().equals(aim.group()) && span.endMicros() > micros ? span.until(micros) : span);
-        String story = entry.detail().substring(aim.group(1).length() + FaultEntries.BEFORE_STORY.length());
-        spans.add(Span.at(micros, Kind.HIT, aim.group(2) + " at " + aim.group(3), "", story));
+                span -> span.label().equals(hit.fault()) && span.endMicros() > micros ? span.until(micros) : span);
+        spans.add(Span.at(micros, Kind.HIT, hit.title(), "", hit.story()));
     }
 
     private void addOutages(Lane node) {

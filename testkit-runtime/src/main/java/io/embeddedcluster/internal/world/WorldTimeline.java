@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.Hints;
 import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.internal.report.Timeline;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,7 +94,7 @@ public final class WorldTimeline implements Timeline, Journal {
     }
 
     private static JournalEntry moved(JournalEntry entry, long sequence, long millis) {
-        return new JournalEntry(sequence, millis, entry.node(), entry.kind(), entry.detail(), entry.isByTest());
+        return RecordedEntry.of(entry).at(sequence, millis);
     }
 
     @Override

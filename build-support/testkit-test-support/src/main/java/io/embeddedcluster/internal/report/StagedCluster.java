@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,11 @@ class StagedCluster implements Timeline {
     private final EventJournal journal = new EventJournal(() -> nowMillis * 1_000_000);
 
     /** Sets the clock, and writes an entry. */
+    void at(long millis, FaultStep step) {
+        nowMillis = millis;
+        journal.record("cluster", step);
+    }
+
     void at(long millis, String node, String kind, String detail) {
         nowMillis = millis;
         journal.record(node, kind, detail);

@@ -31,6 +31,7 @@ import io.embeddedcluster.internal.engine.kafka.UserAcls;
 import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
+import io.embeddedcluster.internal.journal.FaultStep;
 import io.embeddedcluster.internal.judge.check.ClusterCheck;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.util.ArrayList;
@@ -297,7 +298,12 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
 
     @Override
     public InjectedFault plant(BrokerBug bug, String description) {
-        return running.bugs().plant(bug, () -> running.live().journal().record("cluster", "fault-fired", description));
+        return running.bugs()
+                .plant(
+                        bug,
+                        () -> running.live()
+                                .journal()
+                                .record("cluster", new FaultStep.Firing(description, description)));
     }
 
     @Override

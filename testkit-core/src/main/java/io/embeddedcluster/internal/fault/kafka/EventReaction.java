@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.EventWatch;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -25,12 +25,12 @@ record EventReaction(Engine engine, ActiveFaults active, Event event, Function<J
 
     @Override
     public Fault then(Consumer<FaultsAtEvent> action) {
-        return react(FaultEntries.REACTION + event, 1, action);
+        return react("once when " + event, 1, action);
     }
 
     @Override
     public Fault thenEachTime(Consumer<FaultsAtEvent> action) {
-        return react(FaultEntries.LASTING_REACTION + event, Long.MAX_VALUE, action);
+        return react("each time when " + event, Long.MAX_VALUE, action);
     }
 
     private Fault react(String description, long most, Consumer<FaultsAtEvent> action) {
@@ -43,7 +43,7 @@ record EventReaction(Engine engine, ActiveFaults active, Event event, Function<J
                 act(description, action, faultsAt.apply(entry));
             }
         });
-        return active.add(description, InjectedFault.of(firedCount::get, end));
+        return active.add(description, FaultStep.Effect.PLAN, InjectedFault.of(firedCount::get, end));
     }
 
     private static void act(String description, Consumer<FaultsAtEvent> action, FaultsAtEvent faults) {

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.journal.FaultStep;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.internal.judge.operation.AbortedStart;
 import io.embeddedcluster.internal.judge.operation.Assigned;
 import io.embeddedcluster.internal.judge.operation.Call;
@@ -467,11 +469,15 @@ class DeliveryCheckTest {
     }
 
     private static JournalEntry byTest(long millis, String node, String kind, String detail) {
-        return new JournalEntry(millis, millis, node, kind, detail, true);
+        return new RecordedEntry(millis, millis, node, kind, detail, true);
+    }
+
+    private static JournalEntry fault(long millis, String description, FaultStep.Effect effect) {
+        return new RecordedEntry(millis, millis, "cluster", new FaultStep.Begin(description, effect));
     }
 
     private static JournalEntry election(long millis, String partition, int epoch) {
-        return new JournalEntry(
+        return new RecordedEntry(
                 millis,
                 millis,
                 "broker-2",
@@ -482,18 +488,18 @@ class DeliveryCheckTest {
 
     @Test
     void aFindingComesOnlyWithTheEventsThatConcernIt() {
-        JournalEntry cut = byTest(1, "cluster", "fault", "cut on [broker-1->broker-2]");
+        JournalEntry cut = fault(1, "cut on [broker-1->broker-2]", FaultStep.Effect.STEADY);
         JournalEntry kill = byTest(10, "broker-1", "kill", "");
         JournalEntry election = election(12, "orders-0", 1);
 
         Finding loss = writtenWith(1)
                 .elect(0)
                 .findings(
-                        byTest(-2, "cluster", "fault", "latency on [client->broker-1]"),
-                        byTest(-1, "cluster", "heal", "latency on [client->broker-1] fired=3"),
+                        fault(-2, "latency on [client->broker-1]", FaultStep.Effect.STEADY),
+                        new RecordedEntry(-1, -1, "cluster", new FaultStep.End("latency on [client->broker-1]", 3)),
                         cut,
-                        byTest(4, "cluster", "fault", "clock of broker-1 jumps by 1 s"),
-                        byTest(5, "cluster", "fault", "drop of FETCH at [broker-1]"),
+                        fault(4, "clock of broker-1 jumps by 1 s", FaultStep.Effect.UNSEEN),
+                        fault(5, "drop of FETCH at [broker-1]", FaultStep.Effect.FIRINGS),
                         byTest(6, "broker-3", "kill", ""),
                         kill,
                         election(11, "orders-01", 1),
@@ -508,10 +514,10 @@ class DeliveryCheckTest {
 
     @Test
     void anAbortedReadComesWithItsAbort() {
-        JournalEntry abort = new JournalEntry(
+        JournalEntry abort = new RecordedEntry(
                 2, 20, "broker-2", "transaction-aborted", "producerId=7 transactionalId=billing", false);
-        JournalEntry ofAnother =
-                new JournalEntry(1, 4, "broker-2", "transaction-aborted", "producerId=70 transactionalId=other", false);
+        JournalEntry ofAnother = new RecordedEntry(
+                1, 4, "broker-2", "transaction-aborted", "producerId=70 transactionalId=other", false);
 
         assertThat(inTransaction()
                         .marker(false)
@@ -526,7 +532,7 @@ class DeliveryCheckTest {
     void aFindingHasAtMostTenCauses() {
         JournalEntry[] journal = Stream.concat(
                         IntStream.range(0, 50)
-                                .mapToObj(i -> byTest(i, "cluster", "fault", "cut on [broker-1->broker-2]")),
+                                .mapToObj(i -> fault(i, "cut on [broker-1->broker-2]", FaultStep.Effect.STEADY)),
                         Stream.of(election(50, "orders-0", 1)))
                 .toArray(JournalEntry[]::new);
 

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.HalfOfCall;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
+import io.embeddedcluster.internal.explore.judge.Words;
 import io.embeddedcluster.internal.explore.run.Coverage;
 import io.embeddedcluster.internal.explore.run.FailureText;
 import io.embeddedcluster.internal.explore.run.LiveFailure;
@@ -48,9 +49,9 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
         Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm, differences));
 
         List<String> facts = new ArrayList<>();
-        facts.add(FindText.head(run.report().kind(), FindText.withoutFullStop(harm.words())));
+        facts.add(FindText.head(run.report().kind(), harm.sentence()));
         facts.add(Label.FAULT.before(
-                FindText.sentence(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "."));
+                Words.capitalized(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "."));
         line.ifPresent(known -> facts.add(Label.LINE.before(known.sentence() + ".")));
         mechanism.text().map(Label.THEN::before).ifPresent(facts::add);
         warning.map(Label.LOG::before).ifPresent(facts::add);

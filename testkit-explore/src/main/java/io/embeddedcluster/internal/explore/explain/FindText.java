@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.explore.explain;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,16 +54,11 @@ public final class FindText {
     private static final Set<Label> OF_CAUSE = Set.of(Label.FAULT, Label.LINE, Label.THEN, Label.LOG, Label.CURE);
     private static final String AFTER_KIND = "  ";
 
-    /** The words with which the sentences of the testkit begin. Each other word can be the name of a queue or of a client. */
-    private static final Pattern FIRST_WORD =
-            Pattern.compile("(an?|the|no|not|only|it|at|after|before|during|just|since|while|"
-                    + "table|topic|queue|key|list|znode|endpoint|message|producer|consumers?|client|group|session) ");
-
     private FindText() {}
 
     /** {@return the first line of a report} */
     static String head(FindKind kind, String harm) {
-        return kind + AFTER_KIND + sentence(harm) + ".";
+        return kind + AFTER_KIND + harm + ".";
     }
 
     /** {@return the lines of a whole or a brief report that explain the find} */
@@ -111,13 +105,6 @@ public final class FindText {
         return Stream.of(FindKind.values())
                 .filter(kind -> report.startsWith(kind + AFTER_KIND))
                 .findFirst();
-    }
-
-    /** {@return a text that begins with a capital, unless it begins with a name such as {@code orders}} */
-    public static String sentence(String words) {
-        return FIRST_WORD.matcher(words).lookingAt()
-                ? Character.toUpperCase(words.charAt(0)) + words.substring(1)
-                : words;
     }
 
     /** {@return a text without the full stop at its end} */

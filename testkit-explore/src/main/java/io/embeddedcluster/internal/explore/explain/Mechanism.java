@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.judge.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -88,7 +89,7 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
 
     /** {@return the line Then; empty if the run has shown nothing} */
     Optional<String> text() {
-        return Optional.of(sentences.stream().map(FindText::sentence).collect(Collectors.joining(". ", "", ".")))
+        return Optional.of(sentences.stream().map(Words::capitalized).collect(Collectors.joining(". ", "", ".")))
                 .filter(any -> !sentences.isEmpty());
     }
 }

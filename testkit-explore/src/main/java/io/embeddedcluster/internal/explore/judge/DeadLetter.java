@@ -45,8 +45,8 @@ record DeadLetter(FailedTest failed, String message, Place source, Place aside) 
 
         @Override
         public String words() {
-            return "message " + RecordText.quoted(message) + " lies in " + aside + ". " + Words.capitalized(done)
-                    + " has it, but " + missing + " lacks it";
+            return "message " + RecordText.quoted(message) + " lies in " + aside + ". "
+                    + Words.capitalized(done.toString()) + " has it, but " + missing + " lacks it";
         }
     }
 

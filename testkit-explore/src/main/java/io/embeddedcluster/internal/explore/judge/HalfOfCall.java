@@ -28,7 +28,7 @@ public record HalfOfCall(String call, PartOfWork done, PartOfWork missing) imple
 
     @Override
     public String words() {
-        return call + " has failed. " + Words.capitalized(done.place()) + " " + done.asDone() + ", but "
+        return call + " has failed. " + Words.capitalized(done.place().toString()) + " " + done.asDone() + ", but "
                 + (missing.place().equals(done.place()) ? "" : missing.place() + " ") + missing.asMissing();
     }
 }

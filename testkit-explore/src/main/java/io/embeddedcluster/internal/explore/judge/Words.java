@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore.judge;
 
-import io.embeddedcluster.internal.catalog.Place;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Locale;
@@ -15,6 +14,8 @@ public final class Words {
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+([-_.][\\p{L}\\p{N}]+)*");
 
+    private static final Pattern PLAIN_WORD = Pattern.compile("[a-z]+[ :]");
+
     private Words() {}
 
     /** {@return the words in lower case, in their order} A name such as {@code order-1} is one word. */
@@ -25,10 +26,9 @@ public final class Words {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** {@return a place at the beginning of a sentence} Its first word is its kind. */
-    static String capitalized(Place place) {
-        String words = place.toString();
-        return Character.toUpperCase(words.charAt(0)) + words.substring(1);
+    /** {@return a text as the beginning of a sentence} A first word with a digit or a sign is a name, and keeps its case. */
+    public static String capitalized(String text) {
+        return PLAIN_WORD.matcher(text).lookingAt() ? Character.toUpperCase(text.charAt(0)) + text.substring(1) : text;
     }
 
     /** {@return the words that both texts have} */

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.SetAside;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
+import io.embeddedcluster.internal.explore.judge.Words;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
@@ -156,7 +157,7 @@ public record Summary(
         return rows.stream().noneMatch(row -> row.result().isJudged());
     }
 
-    /** {@return whether the test must wait for the next build} In each release, only this obstacle names the setting. */
+    /** {@return whether the test must wait for the next build} In the file for tools, only this obstacle names the setting. */
     public boolean isPostponed() {
         return obstacle.contains(ExplorationSpec.MINUTES);
     }
@@ -189,7 +190,7 @@ public record Summary(
         Map<String, String> lines = new LinkedHashMap<>();
         rows.forEach(row -> row.notes()
                 .forEach(note -> lines.putIfAbsent(
-                        note.replaceAll("\".*?\"|\\d+( times)?|once|twice|s\\b", ""),
+                        note.replaceAll("\".*?\"|\\d+", ""),
                         "Note: after " + Shown.line(row.name()) + ", " + note + ".")));
         return List.copyOf(lines.values());
     }
@@ -336,8 +337,7 @@ public record Summary(
 
     /** {@return the head of the exploration on a page} */
     public String headline() {
-        String verdict = verdict();
-        return Character.toUpperCase(verdict.charAt(0)) + verdict.substring(1);
+        return Words.capitalized(verdict());
     }
 
     private long count(Result.Category category) {

@@ -6,6 +6,8 @@ import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HeadlineTest {
@@ -42,7 +44,11 @@ class HeadlineTest {
 
     @Test
     void nameKeepsItsCase() {
-        assertThat(FindText.sentence("table orders lacks it")).startsWith("Table");
-        assertThat(FindText.sentence("orders has no consumer")).startsWith("orders");
+        Headline harm =
+                new Headline("", Optional.empty(), Optional.empty(), Optional.of(Place.list("orders")), List.of());
+
+        assertThat(Stream.of("list orders lacks it", "orders has no consumer", "shipper-1 has ended")
+                        .map(words -> harm.toldAs(words, "").sentence()))
+                .containsExactly("List orders lacks it", "orders has no consumer", "shipper-1 has ended");
     }
 }

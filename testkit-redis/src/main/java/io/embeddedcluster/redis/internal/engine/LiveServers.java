@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.redis.internal.check.DataDigest;
 import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.ServerView;
@@ -101,7 +101,7 @@ final class LiveServers implements Servers {
     @Override
     public Set<NodeName> lyingDisks() {
         Set<String> lying = live.journal().entries().stream()
-                .filter(entry -> entry.kind().equals(FaultEntries.LYING_DISK))
+                .filter(entry -> entry.kind().equals(RecordedEntry.LYING_DISK))
                 .map(entry -> entry.node())
                 .collect(Collectors.toSet());
         return slots.stream()

@@ -2,7 +2,7 @@ package io.embeddedcluster.rocketmq.internal.check;
 
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.rocketmq.internal.config.Layout;
 import io.embeddedcluster.rocketmq.internal.config.RocketMqConfig;
 import io.embeddedcluster.rocketmq.internal.event.FailoverEvent;
@@ -25,7 +25,7 @@ record Losses(Layout layout, RocketMqConfig config, List<Election> elections, Li
     record Loss(String reason, boolean breaksPromise) {}
 
     static boolean canLoseData(JournalEntry entry) {
-        return Set.of("power-loss", "vanish", "wipe", FaultEntries.LYING_DISK).contains(entry.kind());
+        return Set.of("power-loss", "vanish", "wipe", RecordedEntry.LYING_DISK).contains(entry.kind());
     }
 
     Loss explain(Copy copy) {
@@ -96,6 +96,6 @@ record Losses(Layout layout, RocketMqConfig config, List<Election> elections, Li
     }
 
     private static boolean isLie(JournalEntry entry) {
-        return entry.kind().equals(FaultEntries.LYING_DISK);
+        return entry.kind().equals(RecordedEntry.LYING_DISK);
     }
 }

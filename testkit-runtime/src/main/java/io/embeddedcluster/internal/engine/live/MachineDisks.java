@@ -5,7 +5,8 @@ import io.embeddedcluster.internal.engine.Disks;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.host.DiskRule;
 import io.embeddedcluster.internal.host.DiskRule.Effect;
-import io.embeddedcluster.internal.journal.FaultEntries;
+import io.embeddedcluster.internal.journal.FaultStep;
+import io.embeddedcluster.internal.journal.RecordedEntry;
 
 /** The disks of the machines that the nodes of a cluster run on. Threading: any thread but an event loop. */
 final class MachineDisks implements Disks {
@@ -28,7 +29,7 @@ final class MachineDisks implements Disks {
                 effect.endsRun() ? () -> trigger.fires() && end(slot, description) : trigger::fires,
                 live.faultRandom("parts: " + description + fault.firing().stream()));
         if (effect == Effect.SKIP_SYNC) {
-            live.journal().recordByTest(node, FaultEntries.LYING_DISK, "");
+            live.journal().recordByTest(node, RecordedEntry.LYING_DISK, "");
         }
         Runnable removal = slot.disk().install(rule);
         return trigger.fault(() -> {
@@ -40,7 +41,7 @@ final class MachineDisks implements Disks {
     }
 
     private boolean end(NodeSlot<?> slot, String description) {
-        live.journal().record(slot.name().value(), "fault-fired", description);
+        live.journal().record(slot.name().value(), new FaultStep.Firing(description, description));
         throw slot.endNow(false, description);
     }
 

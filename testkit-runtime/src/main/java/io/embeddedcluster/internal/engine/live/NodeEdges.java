@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.RequestFault;
 import io.embeddedcluster.internal.host.live.TranslatedPort.Translator;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,8 +113,9 @@ final class NodeEdges implements Edges {
         live.journal()
                 .record(
                         "cluster",
-                        "fault-fired",
-                        description + ": " + request.api() + " of " + request.peer()
-                                + (request.clientId().isEmpty() ? "" : " clientId=" + request.clientId()));
+                        new FaultStep.Firing(
+                                description,
+                                description + ": " + request.api() + " of " + request.peer()
+                                        + (request.clientId().isEmpty() ? "" : " clientId=" + request.clientId())));
     }
 }

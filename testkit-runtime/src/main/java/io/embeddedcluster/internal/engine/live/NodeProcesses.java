@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.CrashFault;
 import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.Processes;
 import io.embeddedcluster.internal.host.live.Slowdown;
+import io.embeddedcluster.internal.journal.FaultStep;
 import java.util.List;
 import java.util.Set;
 
@@ -22,7 +23,7 @@ final class NodeProcesses implements Processes {
         Trigger trigger = new Trigger(fault.firing(), live.faultRandom(description + fault.firing().stream()));
         Runnable removal = live.journal().watchNodes(event -> {
             if (nodes.contains(event.node()) && fault.moment().test(event) && trigger.fires()) {
-                live.journal().record(event.node(), "fault-fired", description);
+                live.journal().record(event.node(), new FaultStep.Firing(description, description));
                 throw live.slot(event.node()).endNow(fault.losesPower(), description);
             }
         });

@@ -1,6 +1,7 @@
 package io.embeddedcluster.zeromq.internal.message;
 
 import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.journal.FaultStep;
 import io.embeddedcluster.internal.queue.Mishap;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,8 +127,8 @@ public final class MessageLedger {
     public String summary() {
         boolean hasByteFaults = journal.droppedCount() > 0
                 || journal.entries().stream()
-                        .anyMatch(entry ->
-                                entry.kind().equals("fault") && !entry.detail().contains(MessageRules.MARK));
+                        .flatMap(entry -> FaultStep.of(entry, FaultStep.Begin.class).stream())
+                        .anyMatch(begin -> begin.effect() != FaultStep.Effect.FIRINGS);
         synchronized (this) {
             StringBuilder text = new StringBuilder("messages at " + link + ": " + passedCount + " passed");
             for (Mishap mishap : MISHAPS) {

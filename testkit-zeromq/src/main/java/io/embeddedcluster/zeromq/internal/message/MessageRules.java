@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.InjectedFault;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.live.Trigger;
 import io.embeddedcluster.internal.fault.ActiveFaults;
+import io.embeddedcluster.internal.journal.FaultStep;
 import io.embeddedcluster.internal.world.Closings;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The faults of whole messages that are in force. The first fault that fires decides. */
 public final class MessageRules {
-    /** A part of the description of each fault. */
-    static final String MARK = " of messages at [";
 
     private final String link;
     private final Engine engine;
@@ -39,7 +38,7 @@ public final class MessageRules {
      */
     public Fault add(
             ActiveFaults active, MessageAction action, Predicate<LinkMessage> chosen, String choice, Firing firing) {
-        String description = action + MARK + link + "]" + choice + firing;
+        String description = action + " of messages at [" + link + "]" + choice + firing;
         active.require(NodeCapability.REQUEST_FAULTS, description);
         Rule rule =
                 new Rule(description, action, chosen, new Trigger(firing, engine.random(engine.seed(), description)));
@@ -48,7 +47,7 @@ public final class MessageRules {
             rule.obstacle = reason;
             rule.end();
         });
-        return active.add(description, rule);
+        return active.add(description, FaultStep.Effect.FIRINGS, rule);
     }
 
     /** Ends all faults, as the end of the link does. */
@@ -68,9 +67,10 @@ public final class MessageRules {
                 engine.journal()
                         .record(
                                 "cluster",
-                                "fault-fired",
-                                rule.description + ": message " + message.number() + " on the connection of "
-                                        + message.route().peer());
+                                new FaultStep.Firing(
+                                        rule.description,
+                                        rule.description + ": message " + message.number() + " on the connection of "
+                                                + message.route().peer()));
                 return rule.action;
             }
         }
