@@ -57,7 +57,7 @@ class ExploredLatenessTest {
     @Test
     void warningMustComeInRealTimeToo() {
         assertThat(summary(OnlyInWorkerTestCase.class, "late-"))
-                .contains(" 0 with a bug", "not in the run that was to show it");
+                .contains(" 0 with a bug", "further runs did not confirm it");
     }
 
     @Testcontainers

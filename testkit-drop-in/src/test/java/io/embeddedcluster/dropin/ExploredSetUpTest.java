@@ -46,7 +46,7 @@ class ExploredSetUpTest {
 
     @Test
     void startThatFailsIsNoFind() {
-        assertThat(summary(LoudTestCase.class)).contains(" 0 with a bug", "the start ended with an error, as it may");
+        assertThat(summary(LoudTestCase.class)).contains(" 0 with a bug", "passed with a reported failure");
     }
 
     @Testcontainers

@@ -155,7 +155,7 @@ class KeptContextTest {
     @Test
     void failureThatDoesNotComeAgainIsNoPass() throws IOException {
         assertThat(explore(RareTestCase.class))
-                .contains(" 0 with a bug", "not judged: failed too rarely to blame the fault")
+                .contains(" 0 with a bug", "not judged: failed, but further runs did not confirm it")
                 .doesNotContain(NEW_CONTEXT);
     }
 

@@ -81,7 +81,7 @@ class ExploredSendersTest {
     @Test
     void faultThatHitsTheTestByChanceHasNoResult() {
         assertThat(summary(ShiftingTestCase.class))
-                .contains(" 0 with a bug", "the fault reached the test's own call: refuse-records [3]");
+                .contains(" 0 with a bug", "the fault hit the test or its input: refuse-records [3]");
     }
 
     /** The service answers the second message on {@code orders} with a third message, and ignores the result of its send. */

@@ -45,10 +45,7 @@ class ExploredContextStartTest {
     @Test
     void contextThatFailsToStartIsNoFind() {
         assertThat(summary(LoudTestCase.class))
-                .contains(
-                        " 0 with a bug, ",
-                        "the start ended with an error, as it may: outage",
-                        "  passed: late-message");
+                .contains(" 0 with a bug, ", "passed with a reported failure: outage", "  passed: late-message");
     }
 
     @Test

@@ -56,7 +56,7 @@ class ExploredReplacementTest {
     @Test
     void keptBeanOfTheOldContextIsNotBlamed() {
         assertThat(summary(ParameterTestCase.class))
-                .contains(" 0 with a bug, ", "the test also fails if its context is replaced before it");
+                .contains(" 0 with a bug, ", "The test also fails if its context is replaced before it");
     }
 
     @EnableAutoConfiguration

@@ -79,7 +79,7 @@ class ExploredRestartTest {
     @Test
     void beanThatWorksOnlyAfterItsFirstStartIsNotBlamed() {
         assertThat(summary(OneStartTestCase.class))
-                .contains(" 0 with a bug, ", "the test also fails if its beans stop and start before it");
+                .contains(" 0 with a bug, ", "The test also fails if its beans stop and start before it");
     }
 
     /** Ignores each order while it is stopped. */

@@ -57,7 +57,7 @@ class ExploredSharedConnectionTest {
     @Test
     void secondDeliveryToAListenerOfTheTestIsNoFind() {
         assertThat(summary(ListenerOfTestTestCase.class))
-                .contains(" 0 with a bug, ", "the fault reached the test's own call: lose-request");
+                .contains(" 0 with a bug, ", "the fault hit the test or its input: lose-request");
     }
 
     @Test

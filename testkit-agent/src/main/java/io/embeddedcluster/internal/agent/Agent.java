@@ -48,7 +48,7 @@ public final class Agent {
         jvm.redefineModule(
                 Object.class.getModule(),
                 agent,
-                Map.of(),
+                Map.of("jdk.internal.misc", agent),
                 Map.of("java.lang", agent, "java.io", agent, "sun.nio.ch", agent),
                 Set.of(),
                 Map.of());
@@ -132,6 +132,14 @@ public final class Agent {
         WatchedBounds.Listener listener = new WatchedBounds.Listener(atBeginning, atEnd);
         addHooks(WatchedBounds.watch(methods, listener));
         return () -> WatchedBounds.stop(listener);
+    }
+
+    /** {@return whether the initializer of a class has run} Only an inner class of the JDK can answer without running it. */
+    public static boolean isInitialized(Class<?> type) throws ReflectiveOperationException {
+        Class<?> unsafe = Class.forName("jdk.internal.misc.Unsafe");
+        return unsafe.getMethod("shouldBeInitialized", Class.class)
+                .invoke(unsafe.getMethod("getUnsafe").invoke(null), type)
+                .equals(false);
     }
 
     private static void addHooks(Set<String> classes) throws UnmodifiableClassException {

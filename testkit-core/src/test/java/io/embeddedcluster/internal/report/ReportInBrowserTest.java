@@ -114,7 +114,7 @@ class ReportInBrowserTest {
         openExploration(List.of(
                 planned("lose-answer", 1, "PASSED", "passed"),
                 planned("lose-answer", 2, "DEADLINE", "still undone"),
-                planned("close-after", 1, "UNKNOWN", "the test passed before the fault was over"),
+                planned("close-after", 1, "UNKNOWN", "the test did not wait for the whole result"),
                 planned("outage", 1, "NOT_TRIED", "not tried"),
                 planned("restart-server", 1, "SPARED", "left out")));
     }
@@ -154,7 +154,7 @@ class ReportInBrowserTest {
         follow(".grid td:nth-child(2) a", "The message");
         assertThat(browser.text("#status")).isEqualTo("Bug");
         follow("#neighbours a:nth-child(2)", "The page does not have the run of this case.");
-        follow("#neighbours a:nth-child(4)", "the test passed before the fault was over");
+        follow("#neighbours a:nth-child(4)", "the test did not wait for the whole result");
         assertThat(browser.text("#page")).startsWith("Not judged").doesNotContain("No broken promise");
         follow("#neighbours a", "Result: 1 find.");
     }

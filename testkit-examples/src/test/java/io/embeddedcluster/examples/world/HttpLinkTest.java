@@ -163,6 +163,7 @@ class HttpLinkTest {
             strings = {
                 "{\"amount\": 5, \"idempotency_key\": \"KEY\"}",
                 "{\"idempotencyKey\":\"KEY\"}",
+                "{\"requestId\":\"KEY\"}",
                 "amount=5&IdempotencyToken=KEY",
                 "<pay><idempotenceKey>KEY</idempotenceKey></pay>"
             })

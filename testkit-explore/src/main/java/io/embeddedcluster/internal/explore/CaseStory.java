@@ -76,7 +76,7 @@ final class CaseStory {
                 && first.report().isEmpty()
                 && search.runs().reasonToStop().isEmpty()) {
             search.incidents()
-                    .remark("In a worker, " + begun.planned().name() + " has failed outside of the test method"
+                    .remark("In a worker, " + begun.planned().words() + " has failed outside of the test method"
                             + first.inBrackets() + ", so this case has run again in the test's own JVM.");
             return new CaseStory(search, begun.planned(), search.way().withoutWorkers()).end(isSearchOver);
         }

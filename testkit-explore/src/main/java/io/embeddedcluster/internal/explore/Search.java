@@ -69,7 +69,7 @@ final class Search {
         CaseStory story = takeNextOpen();
         Case planned = story.begun().planned();
         if (!parts.runs().await(story.firstRun()).hasPassed()) {
-            lines.confirms(cases.counts(results), planned.name());
+            lines.confirms(cases.counts(results), planned.words());
         }
         JudgedCase end = story.end(isStopped);
         Result result = end.result();

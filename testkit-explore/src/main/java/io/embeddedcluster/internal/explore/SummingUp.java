@@ -65,7 +65,7 @@ record SummingUp(
                         calibrated.remarks().stream(),
                         search.way().remarkOn(baselines.hold()).stream(),
                         Stream.of(
-                                        "The test fails if the application comes to rest around each of its calls, so the testkit cannot see whether a call tells the truth about its work.")
+                                        "The test fails if the application comes to rest around each of its calls, so the testkit cannot see whether the answer of a call agrees with its work.")
                                 .filter(any -> baselines.calls().isEmpty()
                                         && !baselines.calledMethods().isEmpty()),
                         selection.remarkOnUnrequestedFaults().stream(),

@@ -32,7 +32,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A call must tell the truth about its work. */
+/** The answer of a call must agree with its work. */
 @Timeout(300)
 @Tag("explores")
 @Tag("slow")
@@ -41,7 +41,7 @@ class AnswersOfCallsTest {
     private static final String ONLY_LOSSES =
             "embeddedcluster.explore.except=loading,close,late,outage,restart,stall,then,SISMEMBER,SMEMBERS,HKEYS";
 
-    /** What the application does after an error of its client. */
+    /** The reaction of the application to an error of its client. */
     enum Reaction {
         THROW,
         THROW_LATE,

@@ -36,7 +36,7 @@ class ExplorationResultTest {
                                 + " because the test has no world.application.\nNot tried at all: the link db, because no client has used it.");
         assertThat(summary(results))
                 .contains(
-                        "\nNote: after lose-answer at the middle INCR of key count, key count has \"2\", and \"1\" without faults (wrong).\n");
+                        "\nNote: after lose-answer at INCR of key count, call 1, key count has \"2\", and \"1\" without faults (wrong).\n");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "violation,note")))
                 .singleElement()
                 .asString()
@@ -73,7 +73,7 @@ class ExplorationResultTest {
         assertThat(failures(run(DirectTestCase.class)))
                 .singleElement()
                 .asString()
-                .contains("no case could be judged: the fault reached the test's own call (1).");
+                .contains("no case could be judged: the fault hit the test or its input (1).");
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=INCR")))
                 .singleElement()
                 .asString()
@@ -116,7 +116,7 @@ class ExplorationResultTest {
         assertThat(summary(run(BriefTestCase.class)))
                 .contains(
                         "the fault had nothing to act on: expire-keys [1]",
-                        "the test passed before the fault was over: outage [1]");
+                        "the test did not wait for the whole result: outage [1]");
     }
 
     @EmbeddedRedis(cluster = false, config = "appendonly=yes")

@@ -253,7 +253,7 @@ WRONG  Key count has "2", and "1" without faults.
         EngineExecutionResults hasty = run(HastyTestCase.class);
 
         assertThat(failures(direct)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(direct)).contains("the fault reached the test's own call: lose-answer [1]");
+        assertThat(summary(direct)).contains("the fault hit the test or its input: lose-answer [1]");
         assertThat(failures(asValue)).allMatch(ExploreTestTest::isWithoutResult);
         assertThat(summary(asValue)).contains("no rule shows a bug: lose-answer [1]");
         assertThat(failures(hasty)).isEmpty();
@@ -307,7 +307,7 @@ WRONG  Key count has "2", and "1" without faults.
         EngineExecutionResults results = run(SetupTestCase.class, WITHOUT_WORKERS);
 
         assertThat(failures(results)).allMatch(ExploreTestTest::isWithoutResult);
-        assertThat(summary(results)).contains("the fault reached the test's own call: lose-master [1]");
+        assertThat(summary(results)).contains("the fault hit the test or its input: lose-master [1]");
     }
 
     @EmbeddedRedis(config = {"appendonly=yes", "cluster-node-timeout=500"})

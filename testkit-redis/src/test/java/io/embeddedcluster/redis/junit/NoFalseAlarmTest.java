@@ -193,7 +193,7 @@ class NoFalseAlarmTest {
     void refusedOrderInADeadLetterListIsANote() {
         assertThat(summaryOfGreen(DeadLetterTestCase.class))
                 .contains(
-                        "the application moved a message to another place: answer-loading",
+                        "failed, and no rule shows a bug: answer-loading",
                         "RPUSH of key dead has 1 message, and 0 without faults (moved).");
     }
 

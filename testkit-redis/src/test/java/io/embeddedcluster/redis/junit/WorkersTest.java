@@ -60,7 +60,7 @@ class WorkersTest {
     void findIsShownOnceInTheOwnJvm() throws IOException {
         EngineExecutionResults results = run(CounterTestCase.class, TWO);
 
-        assertThat(invocations(results)).containsExactly("lose-answer at the middle INCR of key count, again");
+        assertThat(invocations(results)).containsExactly("lose-answer at INCR of key count, call 1, again");
         assertThat(CounterTestCase.RUNS).hasSize(1);
         assertThat(failures(results)).singleElement().satisfies(failure -> {
             assertThat(failure.getCause()).isInstanceOf(AssertionError.class).hasMessageContaining("[count]");
@@ -159,7 +159,7 @@ class WorkersTest {
     void findThatNeedsMinutesIsReportedFromItsWorker() {
         EngineExecutionResults results = run(LateBugTestCase.class, TWO);
 
-        assertThat(invocations(results)).containsExactly("lose-answer at the middle INCR of key count, in a worker");
+        assertThat(invocations(results)).containsExactly("lose-answer at INCR of key count, call 1, in a worker");
         assertThat(failures(results)).singleElement().satisfies(failure -> {
             assertThat(failure).hasMessageContainingAll("but was: \"2\"", ".inject(\"lose-answer\");");
             assertThat(failure.getStackTrace())
@@ -184,9 +184,9 @@ class WorkersTest {
     @Tag("comparison")
     void longWaitIsRepeatedInRealTimeOnlyIfWorkIsMissing() {
         assertThat(invocations(run(DoubledWorkTestCase.class, TWO)))
-                .containsExactly("lose-answer at the middle RPUSH of key parcels, in a worker");
+                .containsExactly("lose-answer at RPUSH of key parcels, call 1, in a worker");
         assertThat(invocations(run(LostWorkTestCase.class, TWO)))
-                .containsExactly("lose-request at the middle RPUSH of key parcels, again");
+                .containsExactly("lose-request at RPUSH of key parcels, call 1, again");
     }
 
     @EmbeddedRedis(cluster = false, config = "appendonly=yes")
@@ -231,7 +231,7 @@ class WorkersTest {
     void failureThatNeedsLateTimersIsNoFind() {
         EngineExecutionResults results = run(CountedSleepsTestCase.class, TWO, "embeddedcluster.explore.fail=none");
 
-        assertThat(summary(results)).contains(" 0 with a bug", "but not in the run that was to show it");
+        assertThat(summary(results)).contains(" 0 with a bug", "but further runs did not confirm it");
     }
 
     /** After an error, the application counts short sleeps for 12 s. With long jumps, they would need three minutes. */
@@ -263,7 +263,7 @@ class WorkersTest {
                     .contains(
                             "  no result: lose-answer [1]\n",
                             "  passed: lose-request [1]",
-                            "The case lose-answer at the middle SADD of key cart has no result, because its "
+                            "The case lose-answer at SADD of key cart, call 1 has no result, because its "
                                     + switch (end) {
                                         case "exit" -> "worker has ended with status 7.";
                                         case "memory" -> "worker has run out of memory.";

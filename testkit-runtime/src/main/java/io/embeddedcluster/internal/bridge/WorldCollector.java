@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.bridge;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A run that collects its world from the clusters of builders and containers. */
 public interface WorldCollector {
@@ -22,8 +23,8 @@ public interface WorldCollector {
     /** {@return whether the closing of this engine waits for the end of the test} */
     boolean keepsOpen(Engine engine);
 
-    /** Notes that a test needs a setting, given as {@code name=value}, to repeat a find of this run. */
-    void needSetting(String setting);
+    /** Notes that a test needs a setting, given as {@code name=value}, to repeat a find of this run. The supplier answers when the find is known. */
+    void needSetting(Supplier<Optional<String>> setting);
 
     /** Sets the expression with which a test gets its world, and the class that it needs, to repeat a find of this run. */
     void getWorldBy(String code, String className);

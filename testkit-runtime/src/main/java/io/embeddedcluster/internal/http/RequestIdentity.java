@@ -29,12 +29,16 @@ public record RequestIdentity(String request, Optional<String> key, String sende
 
     private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
 
+    /** As a header, a request id only traces a request. */
+    private static final String NAME_IN_FIELD =
+            "request[-_]?(?:id|token)|client[-_]?token|dedup(?:lication|e)?[-_]?(?:key|id)";
+
     /** Providers put their own words before the name, as in {@code X-Idempotency-Key}. */
     private static final Pattern KEY_IN_HEADER = Pattern.compile(".*" + NAME_OF_KEY);
 
     /** A field of JSON, of a form or of a query, or an element of XML. */
-    private static final Pattern KEY_IN_FIELD =
-            Pattern.compile("(?i)" + NAME_OF_KEY + "(?:\"\\s*+:\\s*+(?!null)\"?|[=>])([^\"&<,}\\s]+)");
+    private static final Pattern KEY_IN_FIELD = Pattern.compile(
+            "(?i)(?:" + NAME_OF_KEY + "|" + NAME_IN_FIELD + ")(?:\"\\s*+:\\s*+(?!null)\"?|[=>])([^\"&<,}\\s]+)");
 
     /** The words in the names of headers and parameters that have a new value in each attempt. */
     private static final String OF_ATTEMPT =

@@ -70,8 +70,9 @@ public final class LoadedAgent {
          *
          * @param end the exception, the result, or the class {@code void}
          */
-        @Nullable
-        Object ends(@Nullable Object end, boolean isThrown);
+        default @Nullable Object ends(@Nullable Object end, boolean isThrown) {
+            return end;
+        }
     }
 
     /**
@@ -84,6 +85,11 @@ public final class LoadedAgent {
         Consumer<@Nullable Object[]> atBeginning = listener::begins;
         BiFunction<@Nullable Object, Boolean, @Nullable Object> atEnd = listener::ends;
         return (Runnable) call("watchBounds", watched, atBeginning, atEnd).orElseThrow();
+    }
+
+    /** {@return whether the initializer of a class has run} */
+    public boolean isInitialized(Class<?> type) {
+        return call("isInitialized", type).equals(Optional.of(true));
     }
 
     /** {@return the present stack, from the watched method on} Only a listener of a watch may call this method. */

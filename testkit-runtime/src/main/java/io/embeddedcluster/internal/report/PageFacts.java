@@ -33,6 +33,20 @@ record PageFacts(
         boolean hasStored,
         List<StoredPlace> stored) {
 
+    /** The parts of a {@link JournalEntry} that the scripts read. */
+    record Entry(long sequence, long clusterMillis, String node, String kind, String detail, boolean isByTest) {
+
+        static Entry of(JournalEntry entry) {
+            return new Entry(
+                    entry.sequence(),
+                    entry.clusterMillis(),
+                    entry.node(),
+                    entry.kind(),
+                    entry.detail(),
+                    entry.isByTest());
+        }
+    }
+
     /** The states of one node or group over time. */
     record Lane(String name, List<Span> spans) {}
 }

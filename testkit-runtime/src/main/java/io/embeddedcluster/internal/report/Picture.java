@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
+import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.report.PageFactsReader.Depth;
 import io.embeddedcluster.internal.text.Secrets;
 import java.io.BufferedWriter;
@@ -33,6 +34,8 @@ public record Picture(String packed) implements Serializable {
     private static final Gson GSON = new GsonBuilder()
             .registerTypeAdapter(String.class, (JsonSerializer<String>)
                     (text, type, context) -> new JsonPrimitive(cut(Secrets.hide(text), MAX_TEXT_CHARS)))
+            .registerTypeHierarchyAdapter(JournalEntry.class, (JsonSerializer<JournalEntry>)
+                    (entry, type, context) -> context.serialize(PageFacts.Entry.of(entry)))
             .disableHtmlEscaping()
             .create();
 

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,10 +50,8 @@ public record CallOfTest(
                     return new CallOfTest(
                             TestStack.methodOf(stack.get(index)),
                             name(called, stack.get(caller), code),
-                            stack.subList(caller, testIndex(stack) + 1).stream()
-                                    .filter(frame -> code.isOfTest(frame.getClassName()))
-                                    .map(CallOfTest::line)
-                                    .collect(Collectors.joining(" ")),
+                            TestStack.lines(stack.subList(caller, testIndex(stack) + 1).stream()
+                                    .filter(frame -> code.isOfTest(frame.getClassName()))),
                             index,
                             inwards.stream()
                                     .map(stack::get)
@@ -104,11 +101,7 @@ public record CallOfTest(
     private static String name(StackTraceElement called, StackTraceElement caller, TestCode code) {
         return isOfApplication(called, code)
                 ? withoutProxy(called).replaceFirst(".*[.$]", "") + "." + called.getMethodName()
-                : "The call in " + line(caller);
-    }
-
-    private static String line(StackTraceElement frame) {
-        return frame.getFileName() + ":" + frame.getLineNumber();
+                : "The call in " + TestStack.lines(Stream.of(caller));
     }
 
     private static boolean hasNoParameter(StackTraceElement called, TestCode code) {

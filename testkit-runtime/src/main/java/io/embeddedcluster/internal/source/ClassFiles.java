@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.source;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -11,14 +12,14 @@ final class ClassFiles {
 
     private ClassFiles() {}
 
-    /** {@return whether one of the files names a class of the main sources} */
-    static boolean nameMainSources(Class<?> test, TestCode code) {
+    /** {@return the names of the test and of all classes that the files name} */
+    static Set<String> namesIn(Class<?> test, TestCode code) {
         List<Class<?>> classes = new ArrayList<>(List.of(test));
-        boolean hasMainSources = false;
+        Set<String> all = new LinkedHashSet<>(List.of(test.getName()));
         try {
             for (int index = 0; index < classes.size() && index < MOST_CLASSES; index++) {
                 Set<String> names = ClassFile.of(classes.get(index)).classNames();
-                hasMainSources |= names.stream().anyMatch(code::isOfMainSources);
+                all.addAll(names);
                 names.stream()
                         .filter(code::isOfTestSources)
                         .flatMap(name -> code.load(name).stream())
@@ -28,6 +29,6 @@ final class ClassFiles {
         } catch (IOException unreadable) {
             // The earlier files still count.
         }
-        return hasMainSources;
+        return all;
     }
 }

@@ -1,91 +1,102 @@
 package io.embeddedcluster.internal.source;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows whether the static fields of a test class collect data from one run to the next. */
-final class StaticFields {
-    private static final int MOST_OBJECTS = 1_000;
+/**
+ * Notices if a test begins with the results of an earlier test of its JVM. A static field has such a <i>leftover</i> if an earlier test method has
+ * changed it, and if its value differs from the value with which the first test has begun.
+ *
+ * <p>Threading: any thread, because any thread can initialize a class.
+ */
+public final class StaticFields {
 
-    private final TestCode code;
-    private final Map<String, Long> sizes = new TreeMap<>();
-    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Predicate<Class<?>> isInitialized;
+    private final Map<Field, Object> first = new ConcurrentHashMap<>();
+    private final Map<Field, Object> atBeginning = new ConcurrentHashMap<>();
+    private final Set<Field> changed = ConcurrentHashMap.newKeySet();
 
-    private StaticFields(TestCode code) {
-        this.code = code;
+    /** A read would initialize the class of the field, which could start a container. So it reads only the classes that the condition accepts. */
+    public StaticFields(Predicate<Class<?>> isInitialized) {
+        this.isInitialized = isInitialized;
     }
 
-    /** {@return as {@link TestCode#staticSizes}} */
-    static Map<String, Long> sizes(Class<?> test, TestCode code) {
-        StaticFields fields = new StaticFields(code);
-        try {
-            fields.classesOf(test)
-                    .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                    .filter(field -> Modifier.isStatic(field.getModifiers()) && fields.mayCollect(field.getType()))
-                    .forEach(field -> fields.read(
-                            field.getDeclaringClass().getSimpleName() + "." + field.getName(), field, null));
-        } catch (LinkageError missingLibrary) {
-            // The earlier fields still count.
-        }
-        return fields.sizes;
+    /** Reads the fields before a test method, and returns the name of a field with a leftover. */
+    public Optional<String> testBegins(TestCode code) {
+        atBeginning.clear();
+        List<Field> fields =
+                code.namedClasses().stream().flatMap(StaticFields::fieldsOf).toList();
+        fields.forEach(field -> atBeginning.put(field, read(field, code)));
+        atBeginning.forEach(first::putIfAbsent);
+        return fields.stream()
+                .filter(field -> changed.contains(field) && !Objects.equals(first.get(field), atBeginning.get(field)))
+                .map(Memory::nameOf)
+                .findFirst();
     }
 
-    /** {@return the class of the test, the classes around a nested test, their superclasses, and the helpers that they declare} */
-    private Stream<Class<?>> classesOf(Class<?> test) {
-        return Stream.<Class<?>>iterate(
-                        test,
-                        Objects::nonNull,
-                        type -> Modifier.isStatic(type.getModifiers()) ? null : type.getEnclosingClass())
-                .flatMap(this::typesOfProject)
-                .flatMap(type -> Stream.concat(Stream.of(type), Stream.of(type.getDeclaredClasses())))
-                .distinct();
+    /** {@return the classes for which the present test must call {@link #hasInitialized}} */
+    public Stream<Class<?>> uninitialized() {
+        return atBeginning.keySet().stream()
+                .<Class<?>>map(Field::getDeclaringClass)
+                .distinct()
+                .filter(isInitialized.negate());
     }
 
-    /** A read initializes the class of the field, which could start a container. So other fields stay unread. */
-    private boolean mayCollect(Class<?> type) {
-        return type.getName().startsWith("java.util.")
-                || typesOfProject(type).findAny().isPresent();
+    /** Reads the first values of a class, at the end of its initializer. */
+    public void hasInitialized(Class<?> type, TestCode code) {
+        fieldsOf(type).forEach(field -> {
+            Object value = valueOf(field, code);
+            first.put(field, value);
+            atBeginning.put(field, value);
+        });
     }
 
-    private Stream<Class<?>> typesOfProject(Class<?> first) {
-        return Stream.<Class<?>>iterate(
-                first, type -> type != null && code.originOf(type.getName()) != Origin.LIBRARY, Class::getSuperclass);
-    }
-
-    private void read(String name, Field field, @Nullable Object owner) {
-        try {
-            Object value = field.trySetAccessible() ? field.get(owner) : null;
-            if (value != null && seen.size() < MOST_OBJECTS && seen.add(value)) {
-                sizes.merge(name, sizeOf(value), Long::sum);
-                typesOfProject(value.getClass())
-                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                        .filter(inner -> !Modifier.isStatic(inner.getModifiers()))
-                        .forEach(inner -> read(name, inner, value));
+    /** Notes the fields that the test method has changed. */
+    public void testHasEnded(TestCode code) {
+        atBeginning.forEach((field, value) -> {
+            if (!value.equals(read(field, code))) {
+                changed.add(field);
             }
-        } catch (IllegalAccessException | LinkageError unreadable) {
-            // The other fields still count.
+        });
+    }
+
+    private static Stream<Field> fieldsOf(Class<?> type) {
+        try {
+            return Stream.of(type.getDeclaredFields())
+                    .filter(field ->
+                            Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !isConstant(field));
+        } catch (LinkageError missingLibrary) {
+            return Stream.empty();
         }
     }
 
-    /** The collection of a library can be on a server, and is then no memory. */
-    private static long sizeOf(Object value) {
-        if (!value.getClass().getName().startsWith("java.util.")) {
-            return 0;
-        } else if (value instanceof Collection<?> collection) {
-            return collection.size();
-        } else if (value instanceof Map<?, ?> map) {
-            return map.size();
-        }
-        return value instanceof CountDownLatch latch ? latch.getCount() : 0;
+    private static boolean isConstant(Field field) {
+        return Modifier.isFinal(field.getModifiers())
+                && (field.getType().isPrimitive() || field.getType() == String.class || field.isEnumConstant());
+    }
+
+    private Object read(Field field, TestCode code) {
+        return isInitialized.test(field.getDeclaringClass())
+                ? valueOf(field, code)
+                : Memory.readable(defaultOf(field), code);
+    }
+
+    private static Object valueOf(Field field, TestCode code) {
+        return Memory.readable(Memory.valueOf(field, null), code);
+    }
+
+    /** A class without an initializer begins with these values. */
+    private static @Nullable Object defaultOf(Field field) {
+        return Array.get(Array.newInstance(field.getType(), 1), 0);
     }
 }

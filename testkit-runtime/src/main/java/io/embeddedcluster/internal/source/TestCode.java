@@ -1,11 +1,13 @@
 package io.embeddedcluster.internal.source;
 
 import io.embeddedcluster.internal.application.HostedApplication;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -22,6 +24,8 @@ public final class TestCode {
     /** A test that subscribes to a stream of the application makes the application's calls on its own stack. */
     private static final List<String> REACTIVE = List.of("reactor.core.", "io.reactivex.", "io.smallrye.mutiny.");
 
+    private static final String SEND_ASYNC = "jdk.internal.net.http.HttpClientFacade.sendAsync";
+
     private static final ClassValue<TestCode> OF_CLASS = new ClassValue<>() {
         @Override
         protected TestCode computeValue(Class<?> test) {
@@ -35,6 +39,7 @@ public final class TestCode {
     private final Map<String, Origin> origins;
     private final Set<String> beans;
 
+    private final Set<String> namedByTest;
     private final boolean hasMainSources;
 
     private TestCode(Class<?> test) {
@@ -47,7 +52,8 @@ public final class TestCode {
         this.origins = new ConcurrentHashMap<>();
         this.beans = Set.of();
 
-        this.hasMainSources = ClassFiles.nameMainSources(test, this);
+        this.namedByTest = ClassFiles.namesIn(test, this);
+        this.hasMainSources = namedByTest.stream().anyMatch(this::isOfMainSources);
     }
 
     private TestCode(TestCode code, Set<String> beans, boolean hasOwnSources) {
@@ -57,6 +63,7 @@ public final class TestCode {
         this.origins = code.origins;
 
         this.beans = beans;
+        this.namedByTest = code.namedByTest;
         this.hasMainSources =
                 code.hasMainSources || hasOwnSources || beans.stream().anyMatch(code::isOfMainSources);
     }
@@ -100,9 +107,37 @@ public final class TestCode {
         return project.remarks();
     }
 
-    /** {@return for each static field of the test and of its nested classes, the sizes of the collections and latches that it holds at present} */
-    public Map<String, Long> staticSizes() {
-        return StaticFields.sizes(test, this);
+    /** {@return the classes of the project that the test can use: itself, its helpers, and the classes that they name} */
+    List<Class<?>> namedClasses() {
+        return namedByTest.stream()
+                .filter(name -> originOf(name) != Origin.LIBRARY)
+                .flatMap(name -> load(name).stream())
+                .toList();
+    }
+
+    /** {@return the full names of the methods with which the test can begin a call to its application, and get a future of the answer} */
+    public Set<String> methodsWithFutures() {
+        Stream<String> ofApplication = namedClasses().stream()
+                .filter(type -> !isOfTest(type.getName()))
+                .flatMap(TestCode::methodsOf)
+                .filter(method -> method.getReturnType() != Object.class
+                        && method.getReturnType().isAssignableFrom(CompletableFuture.class))
+                .map(method -> method.getDeclaringClass().getName() + "." + method.getName());
+        return Stream.concat(ofApplication, Stream.of(SEND_ASYNC).filter(_ -> names("java.net.http.HttpClient")))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Method> methodsOf(Class<?> type) {
+        try {
+            return Stream.of(type.getDeclaredMethods());
+        } catch (LinkageError missingLibrary) {
+            return Stream.empty();
+        }
+    }
+
+    /** {@return whether the test or its helpers name a class whose name begins with this text} */
+    boolean names(String prefix) {
+        return namedByTest.stream().anyMatch(name -> name.startsWith(prefix));
     }
 
     /**

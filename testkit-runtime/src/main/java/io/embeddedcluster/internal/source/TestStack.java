@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Looks at the stack of the thread that has created it. Threading: any thread. */
@@ -48,6 +49,13 @@ public final class TestStack {
     /** {@return whether the full name of the frame's method has one of these beginnings} */
     public static boolean isIn(Collection<String> beginnings, StackTraceElement frame) {
         return beginnings.stream().anyMatch(methodOf(frame)::startsWith);
+    }
+
+    /** {@return the lines of some frames, as in {@code Orders.java:12 ShopTest.java:30}} */
+    public static String lines(Stream<StackTraceElement> frames) {
+        return frames.filter(frame -> frame.getLineNumber() > 0)
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .collect(Collectors.joining(" "));
     }
 
     /** {@return the full name of the frame's method} */

@@ -218,7 +218,9 @@ final class KafkaAdapter extends SystemAdapter {
         Stream<String> ofGroups = groups().stream()
                 .filter(group -> group.members().isEmpty() && group.epoch() > 0)
                 .limit(1)
-                .map(group -> "group " + group.groupId() + " has no member any more");
+                .map(group -> "group " + group.groupId()
+                        + (group.committed().isEmpty() ? " has committed no offset, and" : "")
+                        + " has no member any more");
         return Stream.concat(ofGroups, endedSessions().stream()).toList();
     }
 

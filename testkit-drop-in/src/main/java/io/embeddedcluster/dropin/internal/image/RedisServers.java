@@ -77,7 +77,7 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         configs.forEach((name, value) -> RefusedPartException.attempt(name, () -> builder.config(name, value)));
         RedisServers servers = new RedisServers(builder.start(), port, release, areAll(slots));
         if (lacksFile && isExplored) {
-            Served.needSetting(servers.redis, Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY)));
+            Served.needSetting(servers.redis, servers::settingForFile);
             Bridge.lasting().noteDurability(servers.redis, FILE);
         }
         if (isCluster && !servers.hasAllSlots) {
@@ -203,5 +203,12 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
     /** The words differ between the releases. */
     private String readyLine() {
         return "Ready to accept connections" + (release.matches("[56]\\..|7\\.0") ? "" : " tcp");
+    }
+
+    /** The file of the testkit matters only to a server that has started again. */
+    private Optional<String> settingForFile() {
+        boolean hasRestarted = redis.journal().entries().stream()
+                .anyMatch(entry -> entry.kind().equals("start") && entry.isByTest());
+        return Optional.of(Settings.ignoring(List.of(RedisConfigs.APPEND_ONLY))).filter(_ -> hasRestarted);
     }
 }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
@@ -36,7 +37,8 @@ public final class Served {
     /** The key is the id of a container, or an {@code EmbeddedKafkaBroker}. The newest cluster is the first. */
     private static final Deque<Map.Entry<Object, RunningCluster>> ALL = new ConcurrentLinkedDeque<>();
 
-    private static final Map<RunningCluster, Set<String>> NEEDED_SETTINGS = new ConcurrentHashMap<>();
+    private static final Map<RunningCluster, Set<Supplier<Optional<String>>>> NEEDED_SETTINGS =
+            new ConcurrentHashMap<>();
     private static final Queue<Throwable> DEFECTS = new ConcurrentLinkedQueue<>();
 
     /** The clusters for which the test of this thread has asked. */
@@ -79,13 +81,18 @@ public final class Served {
 
     private static void explain(WorldCollector run) {
         run.getWorldBy("DropIn.world()", "io.embeddedcluster.dropin.DropIn");
-        Settings.neededByOrdinaryTest().ifPresent(run::needSetting);
+        run.needSetting(Settings::neededByOrdinaryTest);
         ALL.forEach(entry ->
                 NEEDED_SETTINGS.getOrDefault(entry.getValue(), Set.of()).forEach(run::needSetting));
     }
 
     /** Notes that an ordinary test gets such a cluster only with a setting, given as {@code name=value}. */
     public static void needSetting(RunningCluster cluster, String setting) {
+        needSetting(cluster, () -> Optional.of(setting));
+    }
+
+    /** The same for a setting that only some finds need. */
+    public static void needSetting(RunningCluster cluster, Supplier<Optional<String>> setting) {
         NEEDED_SETTINGS
                 .computeIfAbsent(cluster, first -> ConcurrentHashMap.newKeySet())
                 .add(setting);

@@ -130,7 +130,7 @@ public final class Settings {
     public static int brokersForOne() {
         return number(BROKERS).map(Math::toIntExact).orElseGet(() -> {
             Optional<WorldCollector> explored = Bridge.undeclaredRun().filter(run -> !run.keepsClusters());
-            explored.ifPresent(run -> run.needSetting(BROKERS + "=" + EXPLORED_BROKERS));
+            explored.ifPresent(run -> run.needSetting(() -> Optional.of(BROKERS + "=" + EXPLORED_BROKERS)));
             return explored.isPresent() ? EXPLORED_BROKERS : 1;
         });
     }

@@ -104,7 +104,7 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         shown.report().ifPresent(report -> search.incidents().addFindOfWorker(begun.planned(), report));
         String title = "Confirmed after " + seconds + " s: a bug of "
                 + Summary.withoutPackage(search.spec().test()) + ", under "
-                + begun.planned().name() + ".";
+                + begun.planned().words() + ".";
 
         search.progress()
                 .accept(

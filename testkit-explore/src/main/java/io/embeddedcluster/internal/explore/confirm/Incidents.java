@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.confirm;
 
+import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.run.Outcome;
@@ -22,7 +23,7 @@ public final class Incidents {
 
     /** Adds a sentence to the summary. */
     public void remark(String sentence) {
-        if (remarks.size() < MOST_REMARKS) {
+        if (remarks.size() < MOST_REMARKS && !remarks.contains(sentence)) {
             remarks.add(sentence);
         }
     }
@@ -30,13 +31,13 @@ public final class Incidents {
     /** {@return the end of a case after a run that has left no record} */
     public JudgedCase withoutRecord(Case planned, Outcome outcome) {
         if (outcome.hasStartFailed()) {
-            return JudgedCase.of(Unjudged.START_FAILED, "");
+            return JudgedCase.of(Judgment.REPORTED_FAILURE, "");
         }
-        outcome.report().ifPresent(defect -> failuresOfWorkers.putIfAbsent(planned.name(), defect));
+        outcome.report().ifPresent(defect -> failuresOfWorkers.putIfAbsent(planned.words(), defect));
         if (outcome.kind() == Outcome.Kind.LOST) {
-            remark("The case " + planned.name() + " has no result, because " + outcome.text() + ".");
+            remark("The case " + planned.words() + " has no result, because " + outcome.text() + ".");
         } else if (outcome.kind() == Outcome.Kind.FAILED_OUTSIDE) {
-            remark("The case " + planned.name() + " has no result, because a run has failed outside of the test method"
+            remark("The case " + planned.words() + " has no result, because a run has failed outside of the test method"
                     + outcome.inBrackets() + ".");
         }
         return JudgedCase.of(outcome.hasBegun() ? Unjudged.UNKNOWN : Unjudged.NOT_TRIED, outcome.text())
@@ -44,7 +45,7 @@ public final class Incidents {
     }
 
     void addFindOfWorker(Case planned, AssertionError report) {
-        failuresOfWorkers.put(planned.name(), report);
+        failuresOfWorkers.put(planned.words(), report);
     }
 
     /** {@return the sentences for the summary} */

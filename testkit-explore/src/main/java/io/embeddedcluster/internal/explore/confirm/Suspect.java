@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore.confirm;
 
-import io.embeddedcluster.internal.explore.judge.HalfOfCall;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
@@ -62,7 +61,9 @@ public final class Suspect {
 
     /** Asks the user's accepted finds. */
     public Optional<JudgedCase> ifUserAcceptsIt() {
-        return search.spec().accepted().has(search.spec().test(), planned, report.kind())
+        return report.kinds().stream()
+                        .anyMatch(kind ->
+                                search.spec().accepted().has(search.spec().test(), planned, kind))
                 ? Optional.of(end(SetAside.ACCEPTED))
                 : Optional.empty();
     }
@@ -72,13 +73,13 @@ public final class Suspect {
         search.bugs()
                 .adoptFromOtherTest(bug(), confirmation.suspicion())
                 .ifPresent(test -> search.incidents()
-                        .remark("The case " + planned.name() + " fails like a find of " + test + "."));
+                        .remark("The case " + planned.words() + " fails like a find of " + test + "."));
         return search.bugs().resultOf(report).map(this::end);
     }
 
     /** A caller that gets an error can call again. So half of the work is no bug if this repeat completes it, as with an idempotent batch. */
     public Optional<JudgedCase> ifRepeatCompletesWork() {
-        boolean isCompleted = report.evidence().differences().stream().anyMatch(HalfOfCall.class::isInstance)
+        boolean isCompleted = report.evidence().hasHalfOfCall()
                 && execute(FaultRun.further(planned, search.baselines(), Purpose.REPEAT_CALLS))
                         .runReport()
                         .filter(again ->
@@ -95,14 +96,23 @@ public final class Suspect {
      * passes after the same fault without work.
      */
     public Optional<JudgedCase> ifSecondStartIsToBlame() {
-        return ifTestFailsAfter(ContextDeployments.RESTART, SetAside.STARTS_ONLY_ONCE)
-                .or(() -> ifTestFailsAfter(ContextDeployments.REPLACEMENT, SetAside.NEEDS_FIRST_CONTEXT));
+        return ifTestFailsAfter(
+                        ContextDeployments.RESTART, SetAside.STARTS_ONLY_ONCE, "its beans stop and start before it")
+                .or(() -> ifTestFailsAfter(
+                        ContextDeployments.REPLACEMENT,
+                        SetAside.NEEDS_FIRST_CONTEXT,
+                        "its context is replaced before it"));
     }
 
-    private Optional<JudgedCase> ifTestFailsAfter(String deployment, SetAside reason) {
+    private Optional<JudgedCase> ifTestFailsAfter(String deployment, SetAside reason, String condition) {
         boolean isBorne = report.hits().stream().noneMatch(hit -> hit.fault().equals(deployment))
                 || execute(Rehearsal.after(deployment, search.baselines())).hasPassed();
-        return isBorne ? Optional.empty() : Optional.of(end(reason));
+        return isBorne ? Optional.empty() : Optional.of(endWithOtherCause(reason, condition));
+    }
+
+    private JudgedCase endWithOtherCause(SetAside reason, String condition) {
+        search.incidents().remark("The test also fails if " + condition + ".");
+        return end(reason);
     }
 
     /** Repeats the case in turns with runs without faults, until chance cannot explain the failures. */
@@ -165,7 +175,7 @@ public final class Suspect {
         boolean bearsHold = !report.wasHeld()
                 || execute(new Rehearsal(search.baselines(), report.longestHold()))
                         .hasPassed();
-        return bearsHold ? Optional.empty() : Optional.of(end(SetAside.ASSUMES_TIME));
+        return bearsHold ? Optional.empty() : Optional.of(endWithOtherCause(SetAside.ASSUMES_TIME, "only time passes"));
     }
 
     /** Lets one more run explain the find and report it. */

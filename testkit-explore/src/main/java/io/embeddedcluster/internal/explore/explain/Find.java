@@ -9,7 +9,6 @@ import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
-import io.embeddedcluster.internal.explore.judge.HalfOfCall;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Words;
@@ -90,7 +89,7 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     }
 
     private String repetition() {
-        if (run.report().evidence().differences().stream().anyMatch(HalfOfCall.class::isInstance)) {
+        if (run.report().evidence().hasHalfOfCall()) {
             return run.code()
                     + "\nThe call may fail under this fault. So catch its error, add world.await().isAtRest(); and assert that all of its work exists, or no part of it.\n";
         }
@@ -137,7 +136,9 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     private Headline headline(List<Difference> differences) {
         FailedTest failed = run.conclusions();
         FindKind kind = run.report().kind();
-        Headline ofData = Headline.of(kind, differences, FailureText.words(run.exception()), failed.askedWorkLeft());
+        Headline ofData = withBehavior(
+                Headline.of(kind, differences, FailureText.words(run.exception()), failed.askedWorkLeft()),
+                differences);
         if (run.exception() instanceof InstanceFailure crash && kind == FindKind.CRASHED) {
             return ofData.toldAs(crash.consequence(), crash.reason());
         }
@@ -149,6 +150,27 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
                         .map(story -> story.reason().isEmpty() && !differences.isEmpty() ? ofData : Headline.of(story))
                         .or(() -> firstStory(check).map(story -> ofData.toldAs(story, ""))))
                 .orElse(ofData);
+    }
+
+    /** If the data does not show the harm, the steps or the servers can show it. */
+    private Headline withBehavior(Headline ofData, List<Difference> differences) {
+        FailedTest failed = run.conclusions();
+        boolean isOfSteps = run.report().kinds().size() > 1;
+        Optional<String> words = switch (run.report().kind()) {
+            case STUCK ->
+                failed.times()
+                        .endlessRetry()
+                        .filter(_ -> isOfSteps)
+                        .map(retry -> "the application repeats " + retry.name()
+                                + " again and again, and never finishes its work");
+            case DOUBLED ->
+                Optional.of("a message has come twice, and the test sees the second delivery in its result")
+                        .filter(_ -> isOfSteps);
+            case WRONG ->
+                new OpenWorld(run).newFacts().findFirst().filter(_ -> differences.isEmpty() && failed.hasWaited());
+            default -> Optional.empty();
+        };
+        return words.map(known -> ofData.toldAs(known, "")).orElse(ofData);
     }
 
     /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */

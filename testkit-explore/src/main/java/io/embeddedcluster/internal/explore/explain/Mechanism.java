@@ -82,6 +82,7 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
                         course.sightings().facts(),
                         course.failed().findings().values())
                 .flatMap(some -> some.stream())
+                .filter(words -> !words.equals(course.harm().words()))
                 .findFirst();
         return afterWay(
                 course, fact.or(() -> course.aroundFault().story()).stream().toArray(String[]::new));

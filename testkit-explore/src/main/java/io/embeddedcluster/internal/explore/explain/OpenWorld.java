@@ -71,7 +71,7 @@ record OpenWorld(LiveFailure run) {
     }
 
     /** {@return what the servers know only in this run} */
-    private Stream<String> newFacts() {
+    Stream<String> newFacts() {
         Set<String> usual = run.baselines()
                 .both()
                 .flatMap(quiet -> quiet.traces().facts().stream())

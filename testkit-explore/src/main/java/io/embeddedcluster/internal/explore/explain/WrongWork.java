@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.moment.ContextDeployments;
 import io.embeddedcluster.internal.moment.Hit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -96,8 +97,10 @@ record WrongWork(Course course) {
                 .filter(kind -> course.usualCount(kind) > 0 && kind.role() == RequestRole.WRITES)
                 .findFirst()
                 .map(course::howOften);
-        Optional<String> ofHistory = course.finding(
-                        FindingName.REPEATED_DELIVERY, "redelivered-message", "redelivered-records")
+        Optional<String> ofHistory = course.failed().findings().entrySet().stream()
+                .filter(finding -> finding.getKey().isOfSecondDelivery())
+                .map(Map.Entry::getValue)
+                .findFirst()
                 .filter(any -> course.message().isEmpty());
         boolean hasComeAgain = ofHistory.isPresent()
                 || course.message()

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether an application has told its caller the truth.
+ * Whether the answers of an application agree with its work.
  *
  * @param isHonest whether it has reported a failure that explains the failure of the test
- * @param decisive a lie, or a fallback
+ * @param decisive an answer that disagrees with the data, or a fallback
  * @param remarks what an honest application has left behind
  */
 record Conduct(boolean isHonest, Optional<Difference.Decisive> decisive, List<Difference> remarks) {

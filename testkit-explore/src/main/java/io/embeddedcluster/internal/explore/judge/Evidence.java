@@ -93,6 +93,11 @@ public record Evidence(
         return ending == Ending.PASSED;
     }
 
+    /** {@return whether a failed call has left a part of its work} */
+    public boolean hasHalfOfCall() {
+        return differences.stream().anyMatch(HalfOfCall.class::isInstance);
+    }
+
     /** {@return whether the state has this kind of difference} */
     public boolean has(Difference.Harm harm) {
         return differences.stream().anyMatch(difference -> difference.harm() == harm);

@@ -158,6 +158,24 @@ public final class FailedTest {
                 : asked;
     }
 
+    /**
+     * {@return the kind of the find, and then the kind that the data alone shows, if it differs} A user can accept each of them. Work is not lost while
+     * the application still tries it, and a second delivery shows that a result in memory is doubled.
+     */
+    public List<FindKind> kinds() {
+        FindKind ofData = FindKind.of(withoutUnaskedWork());
+        if (ofData == FindKind.LOST
+                && decisive.isEmpty()
+                && times.endlessRetry().isPresent()) {
+            return List.of(FindKind.STUCK, ofData);
+        }
+        boolean isOnlyRedelivered = decisive.isEmpty()
+                && askedDifferences.isEmpty()
+                && !findings().isEmpty()
+                && findings().keySet().stream().allMatch(FindingName::isOfSecondDelivery);
+        return ofData == FindKind.WRONG && isOnlyRedelivered ? List.of(FindKind.DOUBLED, ofData) : List.of(ofData);
+    }
+
     private LongUnaryOperator askedShare() {
         return thrown.line() < run.usual().lineAfterLoops() ? input.shareOfRounds() : LongUnaryOperator.identity();
     }

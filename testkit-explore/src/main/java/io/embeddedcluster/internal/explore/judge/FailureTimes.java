@@ -25,6 +25,8 @@ public final class FailureTimes {
     /** An error of a fault reaches a test sooner than this, even if a client first runs into its timeout of two seconds. */
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(2_500);
 
+    private static final int LEAST_RETRIES = 3;
+
     private final long nanos;
     private final List<FaultRecord> fired;
     private final Steps steps;
@@ -141,6 +143,20 @@ public final class FailureTimes {
     /** {@return a kind of delivery that has come more often than without faults} */
     Optional<StepName> repeatedDelivery() {
         return repeated(kind -> kind.role() == RequestRole.DELIVERS);
+    }
+
+    /** {@return a delivery or a write that has come again and again, still in the second half of the time between fault and failure} */
+    public Optional<StepLog.Kind> endlessRetry() {
+        long halfwayNanos = nanos - sinceFault().toNanos() / 2;
+        return steps.kinds().stream()
+                .filter(kind ->
+                        kind.role() == RequestRole.DELIVERS || kind.role().isWrite())
+                .filter(kind -> usual.background() != null
+                        && !usual.isBackground(kind.name())
+                        && !usual.isBackground(kind.moment()))
+                .filter(kind -> kind.count() >= 2 * usual.countsOf(kind.name()).getMax() + LEAST_RETRIES
+                        && kind.cameAfter(halfwayNanos))
+                .findFirst();
     }
 
     private Optional<StepName> repeated(Predicate<StepLog.Kind> isWanted) {

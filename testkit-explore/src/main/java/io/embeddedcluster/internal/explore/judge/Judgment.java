@@ -7,18 +7,31 @@ public enum Judgment implements Result {
     FELL_BACK(Category.PASSED, "passed with a fallback"),
     VIOLATION(Category.VIOLATION, "bug"),
     DEADLINE(Category.DEADLINE, "bug"),
-    FLAKY(Category.UNKNOWN, "the test also fails without a fault"),
-    REACHED_THE_TEST(Category.UNKNOWN, "the fault reached the test's own call"),
-    EXPECTED_LOSS(Category.UNKNOWN, "failed, which the lost data of the server can explain"),
-    NO_WITNESS(Category.UNKNOWN, "failed, and no rule shows a bug"),
-    JUDGED_EARLY(Category.UNKNOWN, "the application still worked after the test had judged"),
-    DIVERTED(Category.UNKNOWN, "the application moved a message to another place"),
-    CUT_SHORT(Category.UNKNOWN, "the test passed before the fault was over"),
-    NO_TARGET(Category.UNKNOWN, "the fault had nothing to act on"),
-    NOT_REACHED(Category.UNKNOWN, "the moment did not come in this run");
+    /** The test also fails without a fault. */
+    FLAKY(Doubt.OTHER_CAUSE),
+    /** The fault reached the test's own call. */
+    REACHED_THE_TEST(Doubt.HIT_TEST),
+    /** The test failed, which the lost data of the server can explain. */
+    EXPECTED_LOSS(Doubt.HIT_TEST),
+    /** The test failed, and no rule shows a bug. */
+    NO_WITNESS(Doubt.NO_RULE),
+    /** The application still worked after the test had judged. */
+    JUDGED_EARLY(Doubt.EARLY),
+    /** The application moved a message to another place. */
+    DIVERTED(Doubt.NO_RULE),
+    /** The test passed before the fault was over. */
+    CUT_SHORT(Doubt.EARLY),
+    /** The fault had nothing to act on. */
+    NO_TARGET(Doubt.NO_FAULT),
+    /** The moment did not come in this run. */
+    NOT_REACHED(Doubt.NO_FAULT);
 
     private final Category category;
     private final String words;
+
+    Judgment(Doubt doubt) {
+        this(Category.UNKNOWN, doubt.words());
+    }
 
     Judgment(Category category, String words) {
         this.category = category;

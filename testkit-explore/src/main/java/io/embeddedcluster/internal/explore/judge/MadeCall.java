@@ -15,15 +15,11 @@ import java.util.List;
 record MadeCall(AnsweredCall own, List<TestCalls.Call> usual, boolean hasMetFault) {
 
     Answer.Comparison answer() {
-        if (usual.isEmpty()) {
-            return own.answer().kind() == Answer.Kind.ERROR ? Answer.Comparison.ERROR : Answer.Comparison.UNKNOWN;
-        }
-        return own.answer()
-                .comparedWith(usual.stream().map(TestCalls.Call::answer).toList());
+        return own.comparedWith(usual);
     }
 
     boolean changesData() {
-        return !usual.isEmpty() && usual.stream().allMatch(TestCalls.Call::changesData);
+        return TestCalls.Call.allChangeData(usual);
     }
 
     /** {@return whether the call has reported an error, or has said no} */

@@ -28,7 +28,7 @@ record MadeCalls(List<TestCalls> samples, List<MadeCall> all, Optional<List<Stat
         List<MadeCall> all = failure.calls().stream()
                 .map(call -> new MadeCall(
                         call,
-                        inEachSample(call.id(), samples),
+                        TestCalls.inEach(samples, call.id()),
                         run.fired().stream().anyMatch(call::hasMet)))
                 .toList();
         List<CallId> made = all.stream()
@@ -37,10 +37,7 @@ record MadeCalls(List<TestCalls> samples, List<MadeCall> all, Optional<List<Stat
                 .toList();
         List<CallId> due = samples.getFirst().calls().stream()
                 .map(TestCalls.Call::id)
-                .filter(id -> inEachSample(id, samples).stream()
-                                .filter(TestCalls.Call::changesData)
-                                .count()
-                        == samples.size())
+                .filter(id -> TestCalls.Call.allChangeData(TestCalls.inEach(samples, id)))
                 .toList();
         boolean isComplete = samples.stream().allMatch(TestCalls::isComplete);
         boolean isKnown =
@@ -51,7 +48,7 @@ record MadeCalls(List<TestCalls> samples, List<MadeCall> all, Optional<List<Stat
         Optional<List<State>> next = due.stream()
                 .skip(made.size())
                 .findFirst()
-                .map(id -> inEachSample(id, samples).stream()
+                .map(id -> TestCalls.inEach(samples, id).stream()
                         .map(TestCalls.Call::before)
                         .toList())
                 .or(() -> isComplete
@@ -60,12 +57,6 @@ record MadeCalls(List<TestCalls> samples, List<MadeCall> all, Optional<List<Stat
                                 .map(sample -> sample.calls().getLast().after())
                                 .toList()));
         return Optional.of(new MadeCalls(samples, all, next));
-    }
-
-    private static List<TestCalls.Call> inEachSample(CallId id, List<TestCalls> samples) {
-        List<TestCalls.Call> calls =
-                samples.stream().flatMap(sample -> sample.call(id).stream()).toList();
-        return calls.size() == samples.size() ? calls : List.of();
     }
 
     /** {@return the calls that change data} */

@@ -2,11 +2,11 @@ package io.embeddedcluster.internal.explore.judge;
 
 /** Why the judge has got no record of a case. */
 public enum Unjudged implements Result {
-    START_FAILED(Category.UNKNOWN, "the start ended with an error, as it may"),
-    /** Only the files of earlier releases have this result. */
-    FAULT_LASTED(Category.UNKNOWN, "failed before the application could recover"),
-    SHORT_TIMERS(Category.UNKNOWN, "the servers gave up a message sooner than real servers"),
-    UNKNOWN(Category.UNKNOWN, "no result"),
+    /** Only the files of earlier releases have this result, and the next two results. */
+    START_FAILED(Doubt.NO_RESULT),
+    FAULT_LASTED(Doubt.EARLY),
+    SHORT_TIMERS(Doubt.NO_RESULT),
+    UNKNOWN(Doubt.NO_RESULT),
     NOT_TRIED(Category.NOT_TRIED, "not tried"),
     SPARED(
             Category.NOT_TRIED,
@@ -14,6 +14,10 @@ public enum Unjudged implements Result {
 
     private final Category category;
     private final String words;
+
+    Unjudged(Doubt doubt) {
+        this(Category.UNKNOWN, doubt.words());
+    }
 
     Unjudged(Category category, String words) {
         this.category = category;

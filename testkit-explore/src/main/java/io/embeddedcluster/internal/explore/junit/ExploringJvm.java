@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.run.store.OpenPorts;
 import io.embeddedcluster.internal.explore.run.store.Outside;
 import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
+import io.embeddedcluster.internal.explore.run.worker.StaticLeftovers;
 import io.embeddedcluster.internal.explore.run.worker.WorkerPool;
 import io.embeddedcluster.internal.explore.setting.LinesOfSeveralTests;
 import io.embeddedcluster.internal.explore.summary.overview.NewExplorations;
@@ -95,6 +96,11 @@ final class ExploringJvm implements Bridge.Explorations {
     /** {@return the watch of the present run's setup} Only a worker has it. */
     Optional<SetUp> setUp() {
         return worker.flatMap(WorkerMain::setUp);
+    }
+
+    /** {@return the watch of the static fields} Only a worker has it. */
+    Optional<StaticLeftovers> statics() {
+        return worker.flatMap(WorkerMain::statics);
     }
 
     /** {@return the links in front of the stubs of the tests} Only a worker has them. */

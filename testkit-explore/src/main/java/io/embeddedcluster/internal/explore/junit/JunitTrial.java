@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.run.Dismissal;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.store.OutsideGuard;
 import io.embeddedcluster.internal.explore.run.stub.StubLinks;
+import io.embeddedcluster.internal.explore.run.worker.StaticLeftovers;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.FailureFile;
 import io.embeddedcluster.internal.junit.Symptom;
@@ -38,6 +39,9 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
     /** Lets a run execute the test method. {@link #finish} must follow. */
     void begin(Run run) throws Throwable {
         context.getStore(NAMESPACE).put(Run.class, run);
+        ExploringJvm.get()
+                .statics()
+                .ifPresent(statics -> statics.runBegins(TestCode.of(context.getRequiredTestClass())));
         run.begin(this);
     }
 
@@ -67,6 +71,7 @@ record JunitTrial(Invocation<Void> test, ExtensionContext context, Optional<Load
                     : thrown));
         } finally {
             ExploringJvm.get().stubs().ifPresent(StubLinks::leave);
+            ExploringJvm.get().statics().ifPresent(StaticLeftovers::runHasEnded);
         }
     }
 

@@ -59,9 +59,15 @@ final class JunitWorkers implements Workers {
     private final Set<String> unrestored = ConcurrentHashMap.newKeySet();
     private final AtomicReference<String> againstKeeping = new AtomicReference<>("");
     private Optional<AgentFit> agent = Optional.empty();
-    private boolean keepsContext;
+    private volatile boolean keepsContext;
     private boolean hasSecondWorker;
-    private volatile boolean usesEachOnce;
+
+    /** The workers that have executed a run of this test. */
+    private final Set<WorkerJvm> used = ConcurrentHashMap.newKeySet();
+
+    /** Why each run needs a new JVM; empty if it does not. */
+    private volatile Optional<String> againstReuse = Optional.empty();
+
     private List<Runnable> lentPorts = List.of();
 
     /** In the runs without faults. */
@@ -138,7 +144,9 @@ final class JunitWorkers implements Workers {
             @Override
             public CompletableFuture<Outcome> begin(Run run, long seed) {
                 return JunitWorkers.this.begin(
-                        command, new Execute(test, run, seed, false, keepsContext, stubs), new CountDownLatch(0));
+                        command,
+                        new Execute(test, run, seed, false, keepsContext && againstReuse.isEmpty(), stubs),
+                        new CountDownLatch(0));
             }
 
             @Override
@@ -177,11 +185,8 @@ final class JunitWorkers implements Workers {
         borrowPorts(command);
         CompletableFuture<Outcome> end;
         try {
-            Optional<WorkerJvm> warm =
-                    idle.stream().filter(each -> each.command().equals(command)).findFirst();
-            WorkerJvm worker = warm.isPresent() && idle.remove(warm.get()) ? warm.get() : pool.take(command);
-            busy.add(worker);
-            end = CompletableFuture.supplyAsync(() -> execute(worker, order, meeting), work -> {
+            WorkerJvm worker = take(command);
+            end = CompletableFuture.supplyAsync(() -> executeWithoutLeftover(worker, order, meeting), work -> {
                 Thread thread = new Thread(work, "embedded-cluster-run");
                 thread.setDaemon(true);
                 thread.start();
@@ -194,6 +199,14 @@ final class JunitWorkers implements Workers {
             startSecondWorker(command);
         }
         return end.whenComplete((outcome, problem) -> meeting.countDown());
+    }
+
+    private WorkerJvm take(WorkerCommand command) throws WorkerLostException {
+        Optional<WorkerJvm> warm =
+                idle.stream().filter(each -> each.command().equals(command)).findFirst();
+        WorkerJvm worker = warm.isPresent() && idle.remove(warm.get()) ? warm.get() : pool.take(command);
+        busy.add(worker);
+        return worker;
     }
 
     /** The first run must work alone. Meanwhile, the worker of the next run starts, and loads classes. */
@@ -222,19 +235,40 @@ final class JunitWorkers implements Workers {
         }
     }
 
-    private Outcome execute(WorkerJvm worker, Execute order, CountDownLatch meeting) {
+    /** Each try ends a used worker, and a new worker has no leftover. So the tries end. */
+    private Outcome executeWithoutLeftover(WorkerJvm first, Execute order, CountDownLatch meeting) {
+        Optional<Outcome> outcome = execute(first, order, meeting);
+        try {
+            while (outcome.isEmpty()) {
+                outcome = execute(take(first.command()), order, meeting);
+            }
+        } catch (WorkerLostException lost) {
+            return Outcome.lost(String.valueOf(lost.getMessage()));
+        }
+        return outcome.get();
+    }
+
+    /** {@return empty if the run has met the results of an earlier run in a static field} */
+    private Optional<Outcome> execute(WorkerJvm worker, Execute order, CountDownLatch meeting) {
         Duration limit = order.run().limit();
         boolean isUsable = false;
         try {
             Serializable answer = worker.order(order, question -> reply(question, meeting, limit), limit);
             if (answer instanceof WorkerOrders.Hangs hangs) {
                 printOutput(order.run(), worker, hangs.stack());
-                return Outcome.lost("its test has not ended, although its worker has skipped a long time");
+                return Optional.of(Outcome.lost("its test has not ended, although its worker has skipped a long time"));
             }
             Executed executed = (Executed) answer;
             againstJumps.compareAndSet("", executed.obstacle());
             againstKeeping.compareAndSet("", executed.againstKeeping());
             unrestored.addAll(executed.unrestored());
+            boolean isUsed = !used.add(worker);
+            if (!executed.leftover().isEmpty()) {
+                if (isUsed) {
+                    avoidLeftover("the static field " + executed.leftover() + " keeps the data of earlier runs", order);
+                }
+                return Optional.empty();
+            }
             if (!order.run().hasFaults()) {
                 noteFiles(executed);
                 noteStubs(executed.stubs());
@@ -245,18 +279,29 @@ final class JunitWorkers implements Workers {
             } else if (executed.outcome().report().isPresent()) {
                 printOutput(order.run(), worker, List.of());
             }
-            isUsable =
-                    !usesEachOnce && !executed.isSpoiled() && executed.outcome().leavesWorkerUsable(order.run());
-            return executed.outcome();
+            isUsable = againstReuse.isEmpty()
+                    && !executed.isSpoiled()
+                    && executed.outcome().leavesWorkerUsable(order.run());
+            return Optional.of(executed.outcome());
         } catch (WorkerLostException lost) {
             printOutput(order.run(), worker, List.of());
-            return Outcome.lost(String.valueOf(lost.getMessage()));
+            return Optional.of(Outcome.lost(String.valueOf(lost.getMessage())));
         } finally {
             if (busy.remove(worker) && isUsable) {
                 idle.addFirst(worker);
             } else {
                 pool.end(List.of(worker));
             }
+        }
+    }
+
+    /** The field can refer to a bean. Then a new context is enough. */
+    private void avoidLeftover(String reason, Execute order) {
+        if (order.keepsContext()) {
+            keepsContext = false;
+            againstKeeping.compareAndSet("", reason);
+        } else {
+            useEachOnce(Optional.of(reason));
         }
     }
 
@@ -294,14 +339,12 @@ final class JunitWorkers implements Workers {
 
     @Override
     public void keepContexts() {
-        keepsContext = settings.keepsContext() && !usesEachOnce;
+        keepsContext = settings.keepsContext();
     }
 
-    /** The runs of a test template share the setup of their class on purpose. */
     @Override
-    public boolean useEachOnce(boolean isOn) {
-        usesEachOnce = isOn && !test.keepsClass();
-        return usesEachOnce == isOn;
+    public void useEachOnce(Optional<String> reason) {
+        againstReuse = reason;
     }
 
     @Override
@@ -312,6 +355,9 @@ final class JunitWorkers implements Workers {
                                 agent.orElse(AgentFit.WHOLE).againstJumps()),
                         remark("The workers could not skip all idle time", againstJumps.get()),
                         remark("Each case needs a new application context", againstKeeping.get()),
+                        againstReuse.stream()
+                                .map(reason -> "Each case needs a new JVM, because " + reason
+                                        + ". For more cases, reset this state in a @BeforeEach method."),
                         stubs.remarks().stream().sorted())
                 .flatMap(some -> some)
                 .toList();
@@ -331,7 +377,7 @@ final class JunitWorkers implements Workers {
         return (hasLeftFiles && !hasPassedWithoutFiles)
                 || WorkerProperties.differ()
                 || stubs.hasCalls()
-                || usesEachOnce;
+                || againstReuse.isPresent();
     }
 
     @Override

@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -59,7 +57,7 @@ final class UndeclaredWorld implements WorldCollector, RunningClusters.Watcher, 
     private @Nullable Thread test;
     private String worldCode = "World.of(cluster)";
     private String imports = World.class.getName();
-    private final Set<String> settings = new TreeSet<>();
+    private final List<Supplier<Optional<String>>> settings = new ArrayList<>();
 
     private UndeclaredWorld(Mode mode, long seed) {
         this.mode = mode;
@@ -129,7 +127,7 @@ final class UndeclaredWorld implements WorldCollector, RunningClusters.Watcher, 
     }
 
     @Override
-    public synchronized void needSetting(String setting) {
+    public synchronized void needSetting(Supplier<Optional<String>> setting) {
         settings.add(setting);
     }
 
@@ -141,8 +139,13 @@ final class UndeclaredWorld implements WorldCollector, RunningClusters.Watcher, 
 
     /** {@return the advice before the statements that inject the faults of a find} */
     synchronized String repetition() {
+        List<String> needed = settings.stream()
+                .flatMap(setting -> setting.get().stream())
+                .distinct()
+                .sorted()
+                .toList();
         return "To repeat it, run a plain test"
-                + (settings.isEmpty() ? "" : " with -D" + String.join(" -D", settings))
+                + (needed.isEmpty() ? "" : " with -D" + String.join(" -D", needed))
                 + ", import " + imports + ", and add these lines as soon as the servers run:\n\nWorld world = "
                 + worldCode + ";\n";
     }

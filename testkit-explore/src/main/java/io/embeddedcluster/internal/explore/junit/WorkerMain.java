@@ -20,6 +20,7 @@ import io.embeddedcluster.internal.explore.run.stub.StubLinks;
 import io.embeddedcluster.internal.explore.run.worker.Leftovers;
 import io.embeddedcluster.internal.explore.run.worker.LibraryClasses;
 import io.embeddedcluster.internal.explore.run.worker.ParentJvm;
+import io.embeddedcluster.internal.explore.run.worker.StaticLeftovers;
 import io.embeddedcluster.internal.explore.run.worker.TemporaryFolders;
 import io.embeddedcluster.internal.junit.ClusterAtFailure;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
@@ -56,6 +57,8 @@ final class WorkerMain {
     private final Optional<LoadedAgent> agent = LoadedAgent.find();
     private final ParentJvm parent = new ParentJvm();
     private final Leftovers leftovers = new Leftovers();
+    private final Optional<StaticLeftovers> statics =
+            agent.filter(loaded -> loaded.fit().againstAgent().isEmpty()).map(StaticLeftovers::new);
     private final TemporaryFolders folders = new TemporaryFolders();
     private final StoreWatch stores = StoreWatch.ofWorker();
     private final StubLinks stubs = StubLinks.watch(agent);
@@ -104,6 +107,10 @@ final class WorkerMain {
 
     Optional<SetUp> setUp() {
         return setUp;
+    }
+
+    Optional<StaticLeftovers> statics() {
+        return statics;
     }
 
     StubLinks stubs() {
@@ -293,6 +300,7 @@ final class WorkerMain {
                 outcome.with(storesOfRun.get()).with(guard.orElseThrow().take()),
                 SkippedTime.takeObstacle(),
                 kept.obstacle().orElse(""),
+                statics.flatMap(StaticLeftovers::take).orElse(""),
                 keptContext.isEmpty() && leftovers.spoilWorker(),
                 Bridge.data().takeUnrestored(),
                 folders.hasData(),

@@ -57,6 +57,7 @@ final class WorkerOrders {
      *
      * @param obstacle what has kept the clock from jumping; can be empty
      * @param againstKeeping why each run needs a new application context; can be empty
+     * @param leftover the static field in which the run has met the results of an earlier run; can be empty
      * @param isSpoiled whether the worker must not execute another run
      * @param unrestored what the run has changed in databases for good
      */
@@ -64,6 +65,7 @@ final class WorkerOrders {
             Outcome outcome,
             String obstacle,
             String againstKeeping,
+            String leftover,
             boolean isSpoiled,
             List<String> unrestored,
             boolean hasTemporaryFiles,

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param againstSkippedTime why the application needs real time; empty if it does not
  * @param calledMethods through which the test has called its application, while the application wrote or read
  * @param reads the places that the test itself has read, as in {@link TestReads#names}
- * @param staticSizes of the static fields of the test class, before the test method
  */
 public record Baseline(
         MomentCounts counts,
@@ -55,6 +54,5 @@ public record Baseline(
         String againstSkippedTime,
         Set<String> calledMethods,
         Set<String> reads,
-        Map<String, Long> staticSizes,
         long seed)
         implements Serializable {}

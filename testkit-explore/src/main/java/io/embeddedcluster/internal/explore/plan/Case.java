@@ -91,7 +91,17 @@ public record Case(Position position, List<ArmedFault.Aim> aims, boolean isInSet
                 .filter(any -> aims.stream().allMatch(aim -> LOST_ANSWERS.contains(aim.fault())));
     }
 
-    /** {@return a name that does not depend on how often the moment has come} */
+    /** {@return the case as a user reads it} */
+    public String words() {
+        return words(aims);
+    }
+
+    /** {@return some faults with their moments and calls, as in {@code lose-answer at INCR of key count, call 1}} */
+    public static String words(List<ArmedFault.Aim> aims) {
+        return aims.stream().map(ArmedFault.Aim::toString).collect(Collectors.joining(THEN));
+    }
+
+    /** {@return the name by which builds know the case} It does not depend on how often the moment has come. */
     public String name() {
         ArmedFault.Aim first = aims.get(0);
         String place = (position == Position.OTHER

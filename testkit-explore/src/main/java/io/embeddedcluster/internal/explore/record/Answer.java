@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one call has told the test.
+ * The answer of one call to the test.
  *
  * @param parts of a result, each with its path and a hash of its value. A status or a plain no has one part, with its words
  */
@@ -25,7 +25,7 @@ public record Answer(Kind kind, Set<String> parts) implements Serializable {
         NO,
         /** Each other result, also of a method that returns nothing. */
         RESULT,
-        /** The answer can come later or elsewhere, as with a future or a callback. */
+        /** The answer can come later or elsewhere, as with a callback or a reactive stream. */
         UNKNOWN
     }
 

@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Learns through which methods a test calls its application. It looks at the stack of the test whenever the application writes or reads.
+ * Learns through which methods a test calls its application. It looks at the stack of the test whenever the application writes or reads. If the test waits for a future then, each method that can have returned it counts.
  *
  * <p>Threading: created on the thread of the test; then any thread.
  */
@@ -60,6 +61,9 @@ public final class CalledMethods implements Moments.Listener, AutoCloseable {
 
     private void look(TestCode known) {
         List<StackTraceElement> stack = List.of(test.getStackTrace());
+        if (stack.stream().anyMatch(frame -> frame.getClassName().equals(CompletableFuture.class.getName()))) {
+            methods.addAll(known.methodsWithFutures());
+        }
         CallOfTest.in(stack, known)
                 .filter(CallOfTest::reachesApplication)
                 .filter(call -> !known.isOwnCall(stack, frame -> TestStack.isIn(clients, frame)))

@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.io.Serializable;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -45,5 +47,11 @@ public record FindingName(String kind, String subject) implements Serializable {
     @Override
     public String toString() {
         return subject.isEmpty() ? kind : kind + " " + subject;
+    }
+
+    /** {@return whether a message has come to a consumer again} */
+    public boolean isOfSecondDelivery() {
+        return List.of(REPEATED_DELIVERY, "redelivered-message", "redelivered-records")
+                .contains(kind);
     }
 }

@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.explore.record;
 
 import java.io.Serializable;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -31,10 +30,19 @@ public record TestCalls(
         public boolean changesData() {
             return !before.equals(after);
         }
+
+        /** {@return whether some samples of one call exist, and all of them change data} */
+        public static boolean allChangeData(List<Call> samples) {
+            return !samples.isEmpty() && samples.stream().allMatch(Call::changesData);
+        }
     }
 
-    /** {@return one call; empty if this run has not made it} */
-    public Optional<Call> call(CallId id) {
-        return calls.stream().filter(call -> call.id().equals(id)).findFirst();
+    /** {@return one call in each of some runs; empty if one of them has not made it} */
+    public static List<Call> inEach(List<TestCalls> runs, CallId id) {
+        List<Call> samples = runs.stream()
+                .flatMap(run ->
+                        run.calls.stream().filter(call -> call.id().equals(id)).limit(1))
+                .toList();
+        return samples.size() == runs.size() ? samples : List.of();
     }
 }

@@ -21,8 +21,7 @@ import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.explore.record.TestReads;
 import io.embeddedcluster.internal.explore.record.Traces;
 import io.embeddedcluster.internal.explore.record.Work;
-import io.embeddedcluster.internal.explore.run.hold.Hold;
-import io.embeddedcluster.internal.explore.run.hold.TestWait;
+import io.embeddedcluster.internal.explore.run.hold.LastWait;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;
 import io.embeddedcluster.internal.explore.run.store.ForeignStore;
 import io.embeddedcluster.internal.explore.run.store.SeenStores;
@@ -31,7 +30,6 @@ import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.rest.Rest;
-import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
@@ -79,12 +77,6 @@ public final class BaselineRun extends Run {
 
     private final boolean isBaseline;
     private transient @Nullable MomentCounter ofSetUp;
-
-    @SuppressWarnings("serial") // the maps of the JDK are serializable
-    private Map<String, Long> staticSizes = Map.of();
-
-    private String lastWait = "";
-    private long lastWaitBeginNanos;
 
     private BaselineRun(String name, String remark, String title, boolean isBaseline) {
         super(name);
@@ -151,10 +143,6 @@ public final class BaselineRun extends Run {
     Execution prepare(Trial trial, RequestCallers callers) {
         MomentCounts countsOfSetUp = ofSetUp == null ? null : ofSetUp.counts();
         endSetUp();
-        staticSizes = callers.code()
-                .filter(any -> isBaseline)
-                .map(TestCode::staticSizes)
-                .orElse(Map.of());
         JoinedWorld world = trial.world();
         MomentCounter counter = MomentCounter.begin(world.moments(), callers);
         StepLog log = StepLog.begin(world.moments());
@@ -162,7 +150,8 @@ public final class BaselineRun extends Run {
                 world.moments(),
                 callers.code().filter(any -> isBaseline && Timing.ofThisJvm().affordsRest()));
         TestReads reads = TestReads.begin(world.moments(), _ -> false);
-        TestWaits waits = new TestWaits(world.moments(), callers.code(), this::noteWait);
+        LastWait lastWait = new LastWait(world.moments());
+        TestWaits waits = TestWaits.learning(world.moments(), callers.code(), lastWait);
         return new Execution() {
             @Override
             public JoinedWorld world() {
@@ -192,7 +181,7 @@ public final class BaselineRun extends Run {
                         throw failed(failure.get());
                     }
                     Baseline baseline = isBaseline
-                            ? baseline(trial, counter, countsOfSetUp, log, called.methods(), reads.names())
+                            ? baseline(trial, counter, countsOfSetUp, log, called.methods(), reads.names(), lastWait)
                             : null;
                     check(world);
                     Picture page = title.isEmpty() ? Picture.NONE : Picture.withoutFaults(title, world.timeline());
@@ -200,14 +189,6 @@ public final class BaselineRun extends Run {
                 }
             }
         };
-    }
-
-    private Duration noteWait(TestWait wait) {
-        if (wait.kind() != TestWait.Kind.SHARED && !wait.place().equals(lastWait)) {
-            lastWait = wait.place();
-            lastWaitBeginNanos = wait.beginNanos();
-        }
-        return Duration.ZERO;
     }
 
     private static List<String> remarks(JoinedWorld world, RequestCallers callers) {
@@ -242,7 +223,8 @@ public final class BaselineRun extends Run {
             @Nullable MomentCounts countsOfSetUp,
             StepLog log,
             Set<String> calledMethods,
-            Set<String> reads) {
+            Set<String> reads,
+            LastWait lastWait) {
         JoinedWorld world = trial.world();
         Timing timing = Timing.ofThisJvm();
         Duration time = elapsed();
@@ -261,9 +243,9 @@ public final class BaselineRun extends Run {
         Set<WorkKind> background = timing.affordsRest() ? background(world, log, atRest) : null;
         List<State> states = background == null ? List.of(state) : List.of(state, StateReader.read(world, log));
         // Only a test that waits can judge late work.
-        Duration lateWork = background == null || lastWait.isEmpty()
+        Duration lateWork = background == null || lastWait.beginNanos().isEmpty()
                 ? Duration.ZERO
-                : counter.countLateWork(background, lastWaitBeginNanos);
+                : counter.countLateWork(background, lastWait.beginNanos().getAsLong());
         MomentCounts counts = counter.counts();
         List<String> untriedLinks = world.members().stream()
                 .filter(member -> world.links().contains(member.cluster())
@@ -288,14 +270,13 @@ public final class BaselineRun extends Run {
                 background,
                 traces,
                 states,
-                Hold.ofEachWait(lastWait, lateWork),
+                lastWait.firstHold(lateWork),
                 withoutKills,
                 untriedLinks,
                 ofMembers(world, ExplorationLimits::adviceOnData).orElse(""),
                 ofMembers(world, ExplorationLimits::againstSkippedTime).orElse(""),
                 calledMethods,
                 reads,
-                staticSizes,
                 world.seed());
     }
 

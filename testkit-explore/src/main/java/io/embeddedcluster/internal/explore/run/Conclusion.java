@@ -4,17 +4,17 @@ import io.embeddedcluster.internal.bridge.Trial;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
-import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.explore.record.StepLog;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import java.util.List;
+import java.util.Optional;
 
 /** Gives the record of a run with faults to the judge, and ends the run with its {@link Outcome}. */
 record Conclusion(FaultRun run, Trial trial, RequestCallers callers, ReportDraft draft, WatchedTest test) {
     void pass(RunRecord record) {
         Evidence evidence = Evidence.of(record);
-        run.end(Outcome.withFaults(draft.complete(record, evidence, evidence, "", test), ""));
+        run.end(Outcome.withFaults(draft.complete(record, evidence, Optional.empty(), test), ""));
     }
 
     /**
@@ -25,13 +25,13 @@ record Conclusion(FaultRun run, Trial trial, RequestCallers callers, ReportDraft
     Throwable fail(Thrown thrown, RunRecord record, StepLog steps, List<String> deadThreads) {
         FailedTest failed = FailedTest.of(record).orElseThrow();
         if (failed.hasMetShortTimers()) {
-            return withoutResult(Unjudged.SHORT_TIMERS.words());
+            return withoutResult("the servers gave up a message sooner than real servers");
         }
         // The confirming runs have known the callers better than a JVM without the agent does.
         Evidence evidence = run.findToReport().isPresent() && !callers.seesCalls()
                 ? failed.evidenceOfSparedInput()
                 : failed.evidence();
-        RunReport report = draft.complete(record, evidence, failed.withoutUnaskedWork(), failed.signature(), test);
+        RunReport report = draft.complete(record, evidence, Optional.of(failed), test);
         String text = FailureText.consequence(thrown.exception());
         run.end(Outcome.withFaults(report, text));
         return run.findToReport()

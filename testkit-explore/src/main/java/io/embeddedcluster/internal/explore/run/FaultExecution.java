@@ -106,7 +106,7 @@ final class FaultExecution implements Run.Execution {
             if (run.wantsPicture()) {
                 run.end(run.outcome()
                         .with(Picture.ofCase(
-                                run.planned().name(),
+                                run.planned().words(),
                                 world.timeline(),
                                 run.outcome().text(),
                                 beginMicros)));

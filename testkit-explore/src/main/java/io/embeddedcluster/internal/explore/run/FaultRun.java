@@ -35,7 +35,7 @@ public final class FaultRun extends Run {
     record Early(SetUpPlace place, ArmedFaults faults) {}
 
     private FaultRun(Case planned, Baselines baselines, Purpose purpose, @Nullable FindToReport find) {
-        super(planned.name() + purpose.endOfName());
+        super(planned.words() + purpose.endOfName());
         this.planned = planned;
         this.baselines = baselines;
         this.purpose = purpose;

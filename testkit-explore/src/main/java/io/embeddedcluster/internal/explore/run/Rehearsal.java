@@ -83,8 +83,11 @@ public final class Rehearsal extends RehearsalRun {
         TestThread watchdog = new TestThread(
                 world.members().get(0).engine(),
                 () -> elapsed().minus(held.uncounted()).compareTo(limit()) > 0);
-        TestWaits waits = new TestWaits(
-                world.moments(), callers.code(), wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
+        TestWaits waits = TestWaits.holding(
+                world.moments(),
+                callers.code(),
+                baselines.hold(),
+                wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
         return holding(
                 world,
                 () -> {

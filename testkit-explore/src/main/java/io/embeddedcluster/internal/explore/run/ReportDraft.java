@@ -3,12 +3,14 @@ package io.embeddedcluster.internal.explore.run;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
+import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.record.FirstWarning;
 import io.embeddedcluster.internal.explore.record.RunRecord;
 import io.embeddedcluster.internal.moment.Hit;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects the parts of a {@link RunReport} that the judge does not read. Threading: the thread of the test. */
@@ -36,8 +38,8 @@ final class ReportDraft implements AutoCloseable {
                 () -> !faults.hits().isEmpty());
     }
 
-    /** @param shown the part of the evidence that the user gets to see */
-    RunReport complete(RunRecord record, Evidence evidence, Evidence shown, String signature, WatchedTest test) {
+    RunReport complete(RunRecord record, Evidence evidence, Optional<FailedTest> failed, WatchedTest test) {
+        Evidence shown = failed.map(FailedTest::withoutUnaskedWork).orElse(evidence);
         List<String> notes = Stream.concat(
                         deaths.ofThreads().stream().limit(1),
                         shown.differences().stream().map(Difference::note))
@@ -50,8 +52,8 @@ final class ReportDraft implements AutoCloseable {
                 run.keepsRecord() ? record : null,
                 evidence,
                 record.hits(),
-                FindKind.of(shown),
-                signature,
+                failed.map(FailedTest::kinds).orElseGet(() -> List.of(FindKind.of(evidence))),
+                failed.map(FailedTest::signature).orElse(""),
                 faults.lastLine(callers).orElse(null),
                 warning.text(record.hits().stream().anyMatch(Hit::killsApplication))
                         .orElse(null),

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -66,7 +67,7 @@ final class RestingCalls implements CallsToApplication.Listener, AutoCloseable {
         requests = new WebRequests(agent, code);
         closings.addAll(List.of(
                 requests::close,
-                CallsToApplication.watch(agent, baselines.calledMethods(), code, this)::close,
+                CallsToApplication.watch(agent, baselines.calledMethods(), code, Optional.of(this))::close,
                 reads::close,
                 CoarseClock.ofSearch(rest::quiet, rest::quiet)::close,
                 progress::close,

@@ -41,28 +41,25 @@ final class WatchedTest implements AutoCloseable {
         moments = world.moments();
         held = run.purpose().hold(rest, run.baselines().hold(), Rest.usual(moments));
         thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
-        waits = new TestWaits(moments, callers.code(), wait -> thread.hold(wait.line(), () -> held.after(wait)));
+        waits = TestWaits.holding(
+                moments,
+                callers.code(),
+                run.baselines().hold(),
+                wait -> thread.hold(wait.line(), () -> held.after(wait)));
         calls = LoadedAgent.find()
                 .filter(_ -> !run.baselines().calls().isEmpty())
                 .map(agent -> CallsToApplication.watch(
                         agent,
                         run.baselines().calledMethods(),
                         callers.code().orElseThrow(),
-                        (_, call) -> repeatsAtRest(call, rest)));
+                        Optional.<CallsToApplication.Listener>of((_, call) -> repeatsAtRest(call, rest))
+                                .filter(_ -> run.purpose() == Purpose.REPEAT_CALLS)));
     }
 
     private boolean repeatsAtRest(AnsweredCall call, Rest rest) {
-        if (run.purpose() != Purpose.REPEAT_CALLS) {
-            return false;
-        }
-        List<TestCalls.Call> usual = run.baselines().calls().stream()
-                .flatMap(sample -> sample.call(call.id()).stream())
-                .filter(TestCalls.Call::changesData)
-                .toList();
-        boolean hasFailed = !usual.isEmpty()
-                && call.answer()
-                        .comparedWith(usual.stream().map(TestCalls.Call::answer).toList())
-                        .isUnusual();
+        List<TestCalls.Call> usual = TestCalls.inEach(run.baselines().calls(), call.id());
+        boolean hasFailed =
+                TestCalls.Call.allChangeData(usual) && call.comparedWith(usual).isUnusual();
         if (hasFailed) {
             // The second fault of a pair must not hit the repeat.
             faults.all().stream().filter(fault -> fault.hit().isEmpty()).forEach(ArmedFault::disarm);

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -28,18 +27,11 @@ final class CaseTable {
         return lines.stream().map(line -> Shown.line(line) + "\n").collect(Collectors.joining());
     }
 
-    private static Map<String, List<Row>> byWords(List<Row> some) {
-        return byResult(some).values().stream()
-                .flatMap(List::stream)
-                .collect(Collectors.groupingBy(row -> row.result().words(), LinkedHashMap::new, Collectors.toList()));
-    }
-
-    static Map<Result, List<Row>> byResult(List<Row> some) {
+    /** {@return the cases by the words of their results, in the order of a summary} */
+    static Map<String, List<Row>> byWords(List<Row> some) {
         return some.stream()
-                .collect(Collectors.groupingBy(
-                        Row::result,
-                        () -> new TreeMap<>(Comparator.comparingInt(Result.all()::indexOf)),
-                        Collectors.toList()));
+                .sorted(Comparator.comparingInt(row -> Result.all().indexOf(row.result())))
+                .collect(Collectors.groupingBy(row -> row.result().words(), LinkedHashMap::new, Collectors.toList()));
     }
 
     /** {@return each fault with the numbers of its calls, as in {@code lose-answer [1, 3]}} */

@@ -89,6 +89,11 @@ public record Summary(
             return new Row(name, aims, SetAside.sameAs(result), failure, notes, "", triedAgo);
         }
 
+        /** {@return the case as a user reads it} */
+        public String words() {
+            return Shown.line(Case.words(aims));
+        }
+
         String moment() {
             return aims.get(0).moment();
         }
@@ -180,8 +185,8 @@ public record Summary(
     }
 
     private static String counts(List<Row> some) {
-        return CaseTable.byResult(some).entrySet().stream()
-                .map(each -> each.getKey().words() + " (" + each.getValue().size() + ")")
+        return CaseTable.byWords(some).entrySet().stream()
+                .map(each -> each.getKey() + " (" + each.getValue().size() + ")")
                 .collect(Collectors.joining("; "));
     }
 
@@ -190,8 +195,7 @@ public record Summary(
         Map<String, String> lines = new LinkedHashMap<>();
         rows.forEach(row -> row.notes()
                 .forEach(note -> lines.putIfAbsent(
-                        note.replaceAll("\".*?\"|\\d+", ""),
-                        "Note: after " + Shown.line(row.name()) + ", " + note + ".")));
+                        note.replaceAll("\".*?\"|\\d+", ""), "Note: after " + row.words() + ", " + note + ".")));
         return List.copyOf(lines.values());
     }
 
@@ -204,7 +208,7 @@ public record Summary(
                 .sorted(Comparator.comparing(row -> row.result() == Judgment.REACHED_THE_TEST))
                 .forEach(row -> lines.putIfAbsent(
                         row.failure().replaceAll("\\d+", ""),
-                        "Not judged: after " + Shown.line(row.name()) + ": " + row.failure()));
+                        "Not judged: after " + row.words() + ": " + row.failure()));
         return Stream.concat(
                         lines.values().stream().limit(MOST_NOTES),
                         Stream.of("The file for tools has " + number(lines.size() - MOST_NOTES, "further failure")
@@ -272,7 +276,7 @@ public record Summary(
         return undecidedRows()
                 .min(Comparator.comparing(row -> row.failure().isEmpty()))
                 .map(row -> number(count, "case") + (count == 1 ? " fails" : " fail")
-                        + ", and the testkit cannot tell why. After " + Shown.line(row.name()) + ": "
+                        + ", and the testkit cannot tell why. After " + row.words() + ": "
                         + (row.failure().isEmpty() ? row.result().words() : Shown.line(row.failure())));
     }
 
@@ -374,9 +378,10 @@ public record Summary(
             return title() + "not explored, because " + obstacle + "\n";
         }
         List<String> lines = new ArrayList<>(List.of(title() + verdict(), sums()));
-        CaseTable.byResult(rows).forEach((result, some) -> {
+        CaseTable.byWords(rows).forEach((words, some) -> {
+            Result result = some.getFirst().result();
             if (result.category() == Result.Category.UNKNOWN) {
-                lines.add("  " + some.size() + " not judged: " + result.words());
+                lines.add("  " + some.size() + " not judged: " + words);
             } else if (result == Unjudged.SPARED) {
                 lines.add(
                         "  " + some.size() + " not tried on purpose, because the fault may hit the input of the test");

@@ -20,15 +20,6 @@ public final class Outcomes {
 
     /** {@return the outcome of a run without faults, whose stores the agent has watched} */
     public static Outcome passedWithoutFaults(String againstSkippedTime, ForeignStore... stores) {
-        return passed(againstSkippedTime, Map.of(), stores);
-    }
-
-    /** {@return the same for a run that has begun with static fields of these sizes} */
-    public static Outcome passedWith(Map<String, Long> staticSizes) {
-        return passed("", staticSizes);
-    }
-
-    private static Outcome passed(String againstSkippedTime, Map<String, Long> staticSizes, ForeignStore... stores) {
         MomentCounts counts = new MomentCounts(
                 Map.of(),
                 Map.of(),
@@ -62,7 +53,6 @@ public final class Outcomes {
                 againstSkippedTime,
                 Set.of(),
                 Set.of(),
-                staticSizes,
                 1);
         return Outcome.passed(baseline, Picture.NONE).with(new SeenStores(Set.of(stores), true));
     }

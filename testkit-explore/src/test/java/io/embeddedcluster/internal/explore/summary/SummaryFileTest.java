@@ -156,7 +156,7 @@ class SummaryFileTest {
         assertThat(whole.complaint(Failures.DEFAULT))
                 .get()
                 .asString()
-                .contains("no case could be judged: the moment did not come in this run (2).");
+                .contains("no case could be judged: the fault did not come, or had nothing to act on (2).");
         assertThat(read(unknown.replace("\"2/2\"", "\"1/1\", \"bySwitch\": true"))
                         .complaint(Failures.DEFAULT))
                 .isEmpty();

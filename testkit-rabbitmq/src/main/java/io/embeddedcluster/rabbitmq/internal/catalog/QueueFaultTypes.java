@@ -201,9 +201,14 @@ record QueueFaultTypes(Operator operator) {
         leader(context, queue -> !queue.isQuorum()).ifPresent(home -> {
             context.release();
             context.sleep(CONFIRM);
-            home.powerLoss();
-            context.sleep(ABSENCE);
-            home.start();
+            // The first fault of a pair can still keep the node down.
+            boolean isRunning = home.isRunning();
+            context.reportTarget(isRunning);
+            if (isRunning) {
+                home.powerLoss();
+                context.sleep(ABSENCE);
+                home.start();
+            }
         });
     }
 

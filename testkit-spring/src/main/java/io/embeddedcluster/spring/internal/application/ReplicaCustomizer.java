@@ -1,5 +1,7 @@
 package io.embeddedcluster.spring.internal.application;
 
+import io.embeddedcluster.internal.source.Memory;
+import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.spring.internal.bean.ClusterBeans;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -140,7 +142,8 @@ record ReplicaCustomizer(
                 .filter(name -> !first.factory().getBeanDefinition(name).isAbstract())
                 .filter(name -> name.startsWith(ClusterBeans.NAME_PREFIX)
                         || first.isOfTest(name)
-                        || BeanState.isMockWithoutOriginal(first.factory().getSingleton(name)));
+                        || Memory.ofBeans(TestCode.of(first.testClass()))
+                                .isMockWithoutOriginal(first.factory().getSingleton(name)));
         return Stream.concat(first.namesOf(OF_SERVERS), ofTest).filter(name -> !processors.contains(name));
     }
 }

@@ -5,20 +5,18 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
+import static io.embeddedcluster.frameworks.http.Explorations.explore;
+import static io.embeddedcluster.frameworks.http.Explorations.summaryOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.mockserver.model.HttpRequest.request;
 import static org.mockserver.model.HttpResponse.response;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.internal.explore.judge.Judgment;
-import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.Summary;
-import io.embeddedcluster.internal.explore.summary.SummaryFile;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.redis.junit.EmbeddedRedis;
-import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
 import java.io.IOException;
@@ -39,8 +37,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.testkit.engine.EngineTestKit;
 import org.mockserver.integration.ClientAndServer;
 import shop.Shop;
 
@@ -118,25 +114,6 @@ class StubsTest {
 
         assertThat(summaryOf(WithoutWorkersTestCase.class).text())
                 .contains("only a worker puts a link in front of a stub");
-    }
-
-    /** {@return the messages of the failures} */
-    private static List<String> explore(Class<?> test, String cases, Map<String, String> settings) {
-        return EngineTestKit.engine("junit-jupiter")
-                .configurationParameter(ExplorationSpec.CASES, cases)
-                .configurationParameter("embeddedcluster.explore.workers", "1")
-                .configurationParameters(settings)
-                .selectors(selectClass(ExplorationFiles.forget(test)))
-                .execute()
-                .allEvents()
-                .failed()
-                .map(event -> event.getRequiredPayload(TestExecutionResult.class))
-                .map(result -> result.getThrowable().orElseThrow().toString())
-                .toList();
-    }
-
-    private static Summary summaryOf(Class<?> test) throws IOException {
-        return SummaryFile.read(ExplorationFiles.of(test).get(0));
     }
 
     /** The test calls the shop on other threads than its own, so only the owner of the server shows that this server is no stub. */

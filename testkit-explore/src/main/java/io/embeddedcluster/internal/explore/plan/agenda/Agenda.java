@@ -175,7 +175,9 @@ public final class Agenda {
                 costs.merge(key, 1.0 + runReport.time().dividedBy(TIME_PER_COST), Double::sum);
             });
             if (result == Judgment.PASSED
-                    || (!result.showsBug() && runReport.evidence().has(Difference.Harm.MOVED))) {
+                    || result == Judgment.DIVERTED
+                    || (result == Judgment.REPORTED_FAILURE
+                            && runReport.evidence().has(Difference.Harm.MOVED))) {
                 runReport.secondFaults().forEach(second -> add(tried.then(second.aim()), second));
             }
         });

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.run.call;
 
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.explore.record.Answer;
 import io.embeddedcluster.internal.explore.record.AnsweredCall;
 import io.embeddedcluster.internal.explore.record.CallId;
@@ -8,7 +9,7 @@ import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.source.CallOfTest;
 import io.embeddedcluster.internal.source.TestCode;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +34,9 @@ public final class CallsToApplication implements LoadedAgent.Bounds, AutoCloseab
     /** Each call costs a look at the stack. */
     private static final int MOST_CALLS = 1_000;
 
-    /** Can hold the thread of the test. */
+    private static final Duration FUTURE_LIMIT = Duration.ofMinutes(10);
+
+    /** Can hold the thread of the test. For a listener, a call that returns a future ends when the future is done. */
     public interface Listener {
         /** A call begins. */
         default void begins() {}
@@ -43,8 +49,11 @@ public final class CallsToApplication implements LoadedAgent.Bounds, AutoCloseab
 
     private final Thread test = Thread.currentThread();
     private final TestCode code;
-    private final Listener listener;
-    private final List<AnsweredCall> answered = new ArrayList<>();
+    private final Optional<Listener> listener;
+
+    /** The future of a call can give its answer later, on another thread. */
+    private final List<AnsweredCall> answered = new CopyOnWriteArrayList<>();
+
     private final Map<String, Integer> countsByPlace = new HashMap<>();
     private Runnable removal = () -> {};
     private @Nullable Open open;
@@ -53,13 +62,14 @@ public final class CallsToApplication implements LoadedAgent.Bounds, AutoCloseab
 
     private boolean isComplete = true;
 
-    private CallsToApplication(TestCode code, Listener listener) {
+    private CallsToApplication(TestCode code, Optional<Listener> listener) {
         this.code = code;
         this.listener = listener;
     }
 
     /** Begins to watch the present thread. */
-    public static CallsToApplication watch(LoadedAgent agent, Set<String> methods, TestCode code, Listener listener) {
+    public static CallsToApplication watch(
+            LoadedAgent agent, Set<String> methods, TestCode code, Optional<Listener> listener) {
         CallsToApplication calls = new CallsToApplication(code, listener);
         calls.removal = agent.watchBounds(methods, calls);
         return calls;
@@ -80,7 +90,7 @@ public final class CallsToApplication implements LoadedAgent.Bounds, AutoCloseab
         if (call.isPresent() && call.get().depth() == 0) {
             open = new Open(call.get(), Arrays.asList(objects), System.nanoTime());
             unlessInterrupted(() -> {
-                listener.begins();
+                listener.ifPresent(Listener::begins);
                 return true;
             });
         }
@@ -97,15 +107,31 @@ public final class CallsToApplication implements LoadedAgent.Bounds, AutoCloseab
             return end;
         }
         String place = call.call().place();
-        AnsweredCall now = new AnsweredCall(
-                new CallId(place, countsByPlace.merge(place, 1, Integer::sum)),
-                isThrown ? Answer.ERROR : new AnswerReader(code).read(end, call.call(), call.objects()),
-                call.beginNanos(),
-                System.nanoTime());
-        answered.add(now);
-        Object result = unlessInterrupted(() -> listener.ends(call.call(), now)) ? repeat(call.objects(), end) : end;
+        CallId id = new CallId(place, countsByPlace.merge(place, 1, Integer::sum));
+        int index = answered.size();
+        answered.add(answer(id, call, end, isThrown));
+        CountDownLatch done = new CountDownLatch(1);
+        if (end instanceof CompletableFuture<?> future) {
+            CompletableFuture<?> unusedStage = future.whenComplete((result, failure) -> {
+                answered.set(index, answer(id, call, result, failure != null));
+                done.countDown();
+            });
+        } else {
+            done.countDown();
+        }
+        boolean repeats = listener.filter(holder -> unlessInterrupted(() -> {
+                    Polling.awaitOpen("the future of a call is done", FUTURE_LIMIT, done);
+                    return holder.ends(call.call(), answered.get(index));
+                }))
+                .isPresent();
+        Object result = repeats ? repeat(call.objects(), end) : end;
         open = null;
         return result;
+    }
+
+    private AnsweredCall answer(CallId id, Open call, @Nullable Object end, boolean isThrown) {
+        Answer answer = isThrown ? Answer.ERROR : new AnswerReader(code).read(end, call.call(), call.objects());
+        return new AnsweredCall(id, answer, call.beginNanos(), System.nanoTime());
     }
 
     /** The thread stays interrupted, so the test ends. */

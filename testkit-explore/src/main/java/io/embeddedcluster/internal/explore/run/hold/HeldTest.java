@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Lets the waits of a test last until its application is at rest.
  *
  * <ol>
- *   <li>After a fault, the thread stands still once in each of its waits.
+ *   <li>After a fault, the thread stands still once in each of its waits, and in each round of a loop.
  *   <li>A wait counts no time until the rest is {@linkplain Rest#FINAL final}.
  *   <li>Before a fault, the thread stands still in its final wait, or at the end of each round, so that a fault in late work comes before the test looks.
  * </ol>
@@ -36,11 +36,11 @@ public final class HeldTest {
     private static final int REST_PER_PAUSE = 16;
 
     /** Each hold of a round costs processor time in each run, so a longer loop gets none. */
-    private static final int MOST_ROUNDS = 10;
+    private static final int MOST_ROUNDS = 50;
 
     private record Visit(String place, int faultCount) {}
 
-    private record Left(End end, long progressCount, int faultCount) {}
+    private record Left(End end, long progressCount, long writeCount, int faultCount) {}
 
     private final Activity activity;
     private final Hold hold;
@@ -60,6 +60,7 @@ public final class HeldTest {
     private long progressAtLastHold = -1;
     private long writesAtRest = -1;
     private int lateHoldCount;
+    private boolean hasWorkedInLastWait;
 
     HeldTest(Activity activity, Hold hold, Duration rest, Duration finalRest, boolean isRehearsal) {
         this.activity = activity;
@@ -104,6 +105,7 @@ public final class HeldTest {
             isProlonged |= stretch(wait);
             note(wait, endOf(wait, isProlonged));
         }
+        hasWorkedInLastWait |= wait.place().equals(hold.lastWait()) && activity.hasWorkedSince(wait.beginNanos());
         // Many looks would use up a short wait, so the time between two looks of a library does not count either.
         long beginNanos = wait.isInLibrary() && wait.place().equals(lastPlace) ? lastNanos : wait.beginNanos();
         lastPlace = wait.place();
@@ -114,9 +116,7 @@ public final class HeldTest {
     }
 
     private boolean awaitLateWork(TestWait wait) {
-        boolean isPlace = isRehearsal
-                ? hold.endsRound(wait) && lateHoldCount <= MOST_ROUNDS
-                : hold.endsRound(wait) || hold.isFinal(wait);
+        boolean isPlace = isRehearsal ? hold.endsRound(wait) && lateHoldCount <= MOST_ROUNDS : hold.precedesLook(wait);
         if (!isPlace || activity.faultCount() > 0 || activity.progressCount() == progressAtLastHold) {
             return false;
         }
@@ -133,7 +133,7 @@ public final class HeldTest {
             return false;
         }
         boolean isNew = !held.contains(new Visit(wait.place(), activity.faultCount()));
-        boolean isDue = isNew || (hold.isFinal(wait) && wait.kind() != TestWait.Kind.POLL && !activity.hasRested(rest));
+        boolean isDue = isNew || (holdsAgain(wait) && wait.kind() != TestWait.Kind.POLL && !activity.hasRested(rest));
         if (isDue) {
             // A message that the test has just sent can still be on its way.
             if (activity.hasRested(rest)) {
@@ -147,6 +147,10 @@ public final class HeldTest {
             writesAtRest = wait.place().equals(hold.lastWait()) ? activity.writeCount() : -1;
         }
         return isDue;
+    }
+
+    private boolean holdsAgain(TestWait wait) {
+        return hold.isFinal(wait) || (hold.endsRound(wait) && lateHoldCount <= MOST_ROUNDS);
     }
 
     private boolean canRunOut(TestWait wait) {
@@ -171,19 +175,19 @@ public final class HeldTest {
         if (wait.kind() == TestWait.Kind.POLL) {
             return hold.isFinal(wait) ? End.POLLED_AT_REST : End.UNHELD;
         }
-        return hold.isFinal(wait) && (wait.kind() == TestWait.Kind.SLEEP || !canRunOut(wait))
-                ? End.SLEPT_UNTIL_REST
-                : End.OTHER;
+        boolean isAtRest = hold.isFinal(wait) || (hold.endsRound(wait) && activity.hasRested(rest));
+        return isAtRest && (wait.kind() == TestWait.Kind.SLEEP || !canRunOut(wait)) ? End.SLEPT_UNTIL_REST : End.OTHER;
     }
 
     /** A library mixes sleeps and futures in one wait. So the most telling end of a line stays until something happens. */
     private void note(TestWait wait, End end) {
         byLine.merge(
                 wait.line(),
-                new Left(end, activity.progressCount(), activity.faultCount()),
+                new Left(end, activity.progressCount(), activity.writeCount(), activity.faultCount()),
                 (earlier, now) -> earlier.faultCount() == now.faultCount()
                                 && earlier.end().compareTo(end) > 0
-                                && (earlier.end() != End.RAN_OUT || earlier.progressCount() == now.progressCount())
+                                && ((earlier.end() != End.RAN_OUT && hold.role() != Hold.Role.END_OF_ROUND)
+                                        || earlier.progressCount() == now.progressCount())
                         ? earlier
                         : now);
     }
@@ -192,8 +196,16 @@ public final class HeldTest {
     public List<Waits.Left> left() {
         return byLine.entrySet().stream()
                 .map(line -> new Waits.Left(
-                        line.getKey(), line.getValue().end(), line.getValue().faultCount()))
+                        line.getKey(),
+                        lastingEnd(line.getValue()),
+                        line.getValue().faultCount()))
                 .toList();
+    }
+
+    /** If something was written after the rest of a round, the test has gone on, and has not looked at rest. */
+    private End lastingEnd(Left wait) {
+        boolean hasGoneOn = hold.role() == Hold.Role.END_OF_ROUND && wait.writeCount() != activity.writeCount();
+        return hasGoneOn && wait.end() == End.SLEPT_UNTIL_REST ? End.OTHER : wait.end();
     }
 
     /** {@return all time that the waits of the test have not counted} */
@@ -213,19 +225,26 @@ public final class HeldTest {
                 .map(line -> Objects.requireNonNullElse(byLine.higherKey(line), Integer.MAX_VALUE))
                 .orElse(0);
         return new Hold(
-                hold.scope(), hold.lastWait(), roleOfLastWait(), Set.copyOf(ranOut), hold.lateWork(), lineAfterLoops);
+                hold.scope(),
+                hold.lastWait(),
+                hold.waitingMethod(),
+                roleOfLastWait(),
+                Set.copyOf(ranOut),
+                hold.lateWork(),
+                lineAfterLoops);
     }
 
     private Hold.Role roleOfLastWait() {
         // An application that receives messages works on its own, even if it is faster than the test.
         boolean receives = activity.progressCount() > activity.writeCount();
-        if (writesAtRest == activity.writeCount()
+        if (hold.role() != Hold.Role.END_OF_ROUND
+                && writesAtRest == activity.writeCount()
                 && (receives || lastWaitNanos.stream().anyMatch(activity::hasWorkedSince))) {
             return Hold.Role.FINAL;
         }
         return linesInLoops.containsKey(hold.lastWait())
                         && lateHoldCount <= MOST_ROUNDS
-                        && (receives || !hold.lateWork().isZero())
+                        && (receives || hasWorkedInLastWait || !hold.lateWork().isZero())
                 ? Hold.Role.END_OF_ROUND
                 : Hold.Role.OTHER;
     }

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.jvm.SkippedTime;
 import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.internal.source.CallOfTest;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shows a listener the waits of a test. A wait inside of the application, a client or a framework is no wait of the test. Only a worker sees waits, and in real time only polls.
+ * Shows a listener the waits of a test. A wait inside of a client or a framework is no wait of the test. Only a worker sees waits, and in real time only polls.
  *
  * <p>Threading: the thread of the test, in the middle of a wait of any library. So no exception may leave a hook.
  */
@@ -36,6 +37,8 @@ public final class TestWaits implements AutoCloseable {
     private static final Pattern JDK = Pattern.compile("(java|jdk|sun|kotlin)\\..*");
     private static final Pattern WAITS_OF_JDK = Pattern.compile(
             "java\\.(lang\\.Thread|util\\.concurrent\\.(?!locks\\.Reentrant).*)|jdk\\.internal\\.reflect\\..*|java\\.lang\\.reflect\\..*");
+    private static final List<String> ENDS_OF_THREADS =
+            List.of("java.lang.Thread.join", "java.util.concurrent.ThreadPoolExecutor.awaitTermination");
     private static final Pattern LIBRARIES = Pattern.compile(
             "(.*\\.awaitility|org\\.(assertj|junit)|reactor\\.(core|test)|kotlinx\\.coroutines)\\..*|io\\.embeddedcluster\\..*(Await|Polling)\\b.*");
 
@@ -44,16 +47,38 @@ public final class TestWaits implements AutoCloseable {
     private final Optional<TestCode> code;
     private final List<String> clientPackages;
     private final Function<TestWait, Duration> listener;
+    private final BiConsumer<TestWait, String> inCalls;
     private final Runnable endOfPolls;
+    private Runnable endOfCalls = () -> {};
     private final CoroutineTimeouts timeouts;
     private final Runnable endOfTimeouts;
 
+    /** {@return a watch of the present thread, which only learns} */
+    public static TestWaits learning(Moments moments, Optional<TestCode> code, LastWait last) {
+        return new TestWaits(moments, code, last::inTest, last::inCall);
+    }
+
     /**
-     * Watches the present thread.
+     * Watches the present thread. Before the call in which the test waits, the listener gets a sleep of no length.
      *
      * @param listener can hold the thread; returns the time that the wait must not count
      */
-    public TestWaits(Moments moments, Optional<TestCode> code, Function<TestWait, Duration> listener) {
+    public static TestWaits holding(
+            Moments moments, Optional<TestCode> code, Hold hold, Function<TestWait, Duration> listener) {
+        TestWaits waits = new TestWaits(moments, code, listener, (_, _) -> {});
+        waits.agent
+                .filter(_ -> !hold.waitingMethod().isEmpty())
+                .ifPresent(agent -> waits.endOfCalls =
+                        agent.watchBounds(Set.of(hold.waitingMethod()), _ -> waits.beforeCall(hold.lastWait())));
+        return waits;
+    }
+
+    private TestWaits(
+            Moments moments,
+            Optional<TestCode> code,
+            Function<TestWait, Duration> listener,
+            BiConsumer<TestWait, String> inCalls) {
+        this.inCalls = inCalls;
         this.code = code;
         this.clientPackages = moments.libraryPackages();
         this.listener = listener;
@@ -88,9 +113,37 @@ public final class TestWaits implements AutoCloseable {
             timeouts.afterWait(isDue ->
                     !ask(stack, TestWait.Kind.SIGNAL, beginNanos, isDue).isZero());
         } else {
-            kindOf(stack, this::isOfTest).ifPresent(kind -> show(stack, kind, beginNanos, hasTimedOut));
+            kindOf(stack, this::isOfTest)
+                    .ifPresentOrElse(
+                            kind -> show(stack, kind, beginNanos, hasTimedOut),
+                            () -> noteWaitInCall(stack, beginNanos));
         }
         SkippedTime.afterNextWait(test, this::afterWait);
+    }
+
+    /** A wait for the end of a thread only closes the application. */
+    private void noteWaitInCall(List<StackTraceElement> stack, long beginNanos) {
+        code.filter(known -> known.isOfMainSources(innermost(stack)))
+                .filter(_ ->
+                        waitsInJdk(stack) && stack.stream().noneMatch(frame -> TestStack.isIn(ENDS_OF_THREADS, frame)))
+                .flatMap(known -> CallOfTest.in(List.of(test.getStackTrace()), known))
+                .ifPresent(
+                        call -> inCalls.accept(waitAt(stack, TestWait.Kind.SLEEP, beginNanos, false), call.method()));
+    }
+
+    private void beforeCall(String place) {
+        if (Thread.currentThread().equals(test)) {
+            SkippedTime.afterNextWait(test, () -> {});
+            List<StackTraceElement> stack = stack();
+            if (placeOf(stack).equals(place)) {
+                Duration unusedNeedsNoHiding = ask(stack, TestWait.Kind.SLEEP, System.nanoTime(), false);
+            }
+            SkippedTime.afterNextWait(test, this::afterWait);
+        }
+    }
+
+    private static boolean waitsInJdk(List<StackTraceElement> stack) {
+        return names(stack).takeWhile(JDK.asMatchPredicate()).allMatch(WAITS_OF_JDK.asMatchPredicate());
     }
 
     private boolean isInRunBlocking(List<StackTraceElement> stack) {
@@ -145,7 +198,7 @@ public final class TestWaits implements AutoCloseable {
     static Optional<TestWait.Kind> kindOf(List<StackTraceElement> stack, Predicate<String> isOfTest) {
         String innermost = innermost(stack);
         boolean isOwn = !stack.isEmpty()
-                && names(stack).takeWhile(JDK.asMatchPredicate()).allMatch(WAITS_OF_JDK.asMatchPredicate())
+                && waitsInJdk(stack)
                 && (innermost.startsWith(MOCKITO) || hasOnlyTest(stack, isOfTest));
         if (!isOwn) {
             return Optional.empty();
@@ -181,26 +234,31 @@ public final class TestWaits implements AutoCloseable {
 
     /** {@return the time that the wait must not count} */
     private Duration ask(List<StackTraceElement> stack, TestWait.Kind kind, long beginNanos, boolean hasTimedOut) {
-        String place = stack.stream()
-                .filter(frame -> isOfTest(frame.getClassName()) && frame.getLineNumber() > 0)
-                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-                .collect(Collectors.joining(" "));
         try {
-            return listener.apply(new TestWait(
-                    place,
-                    stack.get(stack.size() - 1).getLineNumber(),
-                    kind,
-                    !isOfTest(innermost(stack)),
-                    beginNanos,
-                    hasTimedOut));
+            return listener.apply(waitAt(stack, kind, beginNanos, hasTimedOut));
         } catch (EngineException interrupted) {
             // The thread is still interrupted, so its own wait ends too.
             return Duration.ZERO;
         }
     }
 
+    private TestWait waitAt(List<StackTraceElement> stack, TestWait.Kind kind, long beginNanos, boolean hasTimedOut) {
+        return new TestWait(
+                placeOf(stack),
+                stack.getLast().getLineNumber(),
+                kind,
+                !isOfTest(innermost(stack)),
+                beginNanos,
+                hasTimedOut);
+    }
+
+    private String placeOf(List<StackTraceElement> stack) {
+        return TestStack.lines(stack.stream().filter(frame -> isOfTest(frame.getClassName())));
+    }
+
     @Override
     public void close() {
+        endOfCalls.run();
         endOfPolls.run();
         endOfTimeouts.run();
         timeouts.close();

@@ -9,7 +9,6 @@ import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -131,22 +130,20 @@ public final class Calibration {
         return found;
     }
 
-    /** A test that passes only on what an earlier run has left would pass under each fault, so it needs new workers as a failing test does. */
+    /** A test can fail only because it meets what its first run has left in the JVM. */
     private Optional<Calibrated> inNewWorkers(Workers workers, Attempt inUsedWorker) {
-        Optional<String> leftover = inUsedWorker.leftover();
-        if (leftover.isEmpty() || !workers.useEachOnce(true)) {
+        if (!inUsedWorker.first.hasPassed() || inUsedWorker.second().hasPassed()) {
             return Optional.empty();
         }
+        workers.useEachOnce(Optional.of("the test fails if it runs again in the same JVM"));
         workers.discard();
         Attempt attempt = new Attempt(inUsedWorker.widest, inUsedWorker.first, inUsedWorker.secondRun);
-        attempt.leftoverRemark = "Each case needs a new JVM, because " + leftover.get()
-                + ". For more cases, reset this state in a @BeforeEach method.";
         if (attempt.failsAsPair(workers.isCountGiven())) {
             attempt.beginAgain(inUsedWorker.first);
         }
         Optional<Calibrated> found = attempt.result();
         if (found.isEmpty()) {
-            boolean unusedIsOff = workers.useEachOnce(false);
+            workers.useEachOnce(Optional.empty());
         }
         return found;
     }
@@ -175,7 +172,6 @@ public final class Calibration {
         private Outcome first;
         private Optional<Outcome> second = Optional.empty();
         private Optional<String> againstOverlap = Optional.empty();
-        private String leftoverRemark = "";
 
         Attempt(Way widest, Outcome first, Supplier<BaselineRun> secondRun) {
             this.widest = widest;
@@ -222,19 +218,6 @@ public final class Calibration {
             return second.orElseThrow();
         }
 
-        /** {@return how the second run of a JVM has met the first run, as a part of a sentence} */
-        Optional<String> leftover() {
-            if (!second().hasPassed()) {
-                return Optional.of("the test fails if it runs again in the same JVM")
-                        .filter(any -> first.hasPassed());
-            }
-            Map<String, Long> before = first.baseline().orElseThrow().staticSizes();
-            return second().baseline().orElseThrow().staticSizes().entrySet().stream()
-                    .filter(field -> !field.getValue().equals(before.getOrDefault(field.getKey(), field.getValue())))
-                    .findFirst()
-                    .map(field -> "the static field " + field.getKey() + " keeps the data of earlier runs");
-        }
-
         Optional<Calibrated> result() {
             if (!second().hasPassed()) {
                 return Optional.empty();
@@ -245,7 +228,7 @@ public final class Calibration {
                     .orElse(reason);
             String remarks = (reasons.isEmpty() ? "" : remark(way, reasons)) + " "
                     + second().baseline().orElseThrow().adviceOnData();
-            List<String> all = Stream.concat(Stream.of(remarks.strip(), leftoverRemark), second().remarks().stream())
+            List<String> all = Stream.concat(Stream.of(remarks.strip()), second().remarks().stream())
                     .filter(text -> !text.isEmpty())
                     .toList();
             return Optional.of(new Calibrated(way, first, second(), stores, all, hasRunInOwnJvm));

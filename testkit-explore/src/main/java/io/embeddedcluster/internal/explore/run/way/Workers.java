@@ -28,11 +28,11 @@ public interface Workers {
     /**
      * Gives each further run a new worker, or ends this.
      *
-     * @return false if the test cannot have such workers
+     * @param reason as a part of a sentence; empty lets the runs share workers again
      */
-    boolean useEachOnce(boolean isOn);
+    void useEachOnce(Optional<String> reason);
 
-    /** {@return sentences that say why a worker could not skip time or keep a context} */
+    /** {@return sentences that say why a worker could not skip time, keep a context or serve several runs} */
     List<String> remarks();
 
     /** {@return what the runs so far have changed in databases, and the workers could not undo} */

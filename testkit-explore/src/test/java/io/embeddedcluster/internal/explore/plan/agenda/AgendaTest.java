@@ -34,7 +34,7 @@ class AgendaTest {
                 null,
                 Evidence.passed(Evidence.Faults.WERE_UNDONE, false, List.of()),
                 List.of(),
-                FindKind.WRONG,
+                List.of(FindKind.WRONG),
                 "",
                 null,
                 null,

@@ -21,7 +21,7 @@ class HeldTestTest {
     private static final int EARLIER = 3;
     private static final int LAST = 7;
     private static final Hold HOLD =
-            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, Hold.Role.FINAL, Set.of(), Duration.ofSeconds(1), 0);
+            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, "", Hold.Role.FINAL, Set.of(), Duration.ofSeconds(1), 0);
 
     private final GivenActivity activity = new GivenActivity();
     private HeldTest test = new HeldTest(activity, HOLD, REST, Rest.FINAL, false);
@@ -46,10 +46,10 @@ class HeldTestTest {
 
     @Test
     void lateWorkOfOneRunWithoutFaultsIsEnough() {
-        Hold late = Hold.ofEachWait("line 1", REST);
+        Hold late = Hold.ofEachWait("line 1", "", REST);
 
-        assertThat(Hold.ofEachWait("line 1", Duration.ZERO).widenedBy(late)).isEqualTo(late);
-        assertThat(Hold.ofEachWait("", Duration.ZERO).widenedBy(late)).isEqualTo(late);
+        assertThat(Hold.ofEachWait("line 1", "", Duration.ZERO).widenedBy(late)).isEqualTo(late);
+        assertThat(Hold.ofEachWait("", "", Duration.ZERO).widenedBy(late)).isEqualTo(late);
     }
 
     @Test
@@ -126,7 +126,7 @@ class HeldTestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"OTHER, 2, END_OF_ROUND", "END_OF_ROUND, 10, END_OF_ROUND", "END_OF_ROUND, 11, OTHER"})
+    @CsvSource({"OTHER, 2, END_OF_ROUND", "END_OF_ROUND, 50, END_OF_ROUND", "END_OF_ROUND, 51, OTHER"})
     void rehearsalLearnsAShortLoop(Hold.Role tried, int roundCount, Hold.Role learned) {
         test = new HeldTest(activity, HOLD.with(tried), REST, Rest.FINAL, true);
 
@@ -148,7 +148,7 @@ class HeldTestTest {
     }
 
     @Test
-    void eachRoundWaitsForLateWorkButIsNoEvidence() {
+    void eachRoundWaitsForLateWorkAndIsEvidenceUntilTheNextWrite() {
         test = new HeldTest(activity, HOLD.with(Hold.Role.END_OF_ROUND), REST, Rest.FINAL, false);
 
         assertThat(sendAndSleep()).isZero();
@@ -157,6 +157,8 @@ class HeldTestTest {
 
         activity.faultCount = 1;
         assertThat(sendAndSleep()).isZero();
+        assertThat(endBefore(LAST)).isEqualTo(End.SLEPT_UNTIL_REST);
+        activity.writeCount++;
         assertThat(endBefore(LAST)).isEqualTo(End.OTHER);
     }
 

@@ -13,7 +13,6 @@ import io.embeddedcluster.internal.explore.run.store.NamedServers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -97,22 +96,7 @@ class CalibrationTest {
     void testThatFailsInAUsedWorkerGetsANewWorkerForEachRun() {
         inUsedWorker = Optional.of(Outcomes.failed("failed"));
 
-        assertThat(withWorkers().remarks())
-                .singleElement()
-                .asString()
-                .startsWith("Each case needs a new JVM, because the test fails if it runs again");
-        assertThat(usesEachOnce).isTrue();
-    }
-
-    @Test
-    void testThatPassesBesideItsOldDataGetsANewWorkerForEachRun() {
-        passed = Outcomes.passedWith(Map.of("ShopTest.mails", 0L));
-        inUsedWorker = Optional.of(Outcomes.passedWith(Map.of("ShopTest.mails", 3L)));
-
-        assertThat(withWorkers().remarks())
-                .singleElement()
-                .asString()
-                .contains("the static field ShopTest.mails keeps the data of earlier runs");
+        assertThat(withWorkers().way().words()).isEqualTo("in 2 workers, with skipped time");
         assertThat(usesEachOnce).isTrue();
     }
 
@@ -178,9 +162,8 @@ class CalibrationTest {
         public void keepContexts() {}
 
         @Override
-        public boolean useEachOnce(boolean isOn) {
-            usesEachOnce = isOn;
-            return true;
+        public void useEachOnce(Optional<String> reason) {
+            usesEachOnce = reason.isPresent();
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.embeddedcluster.internal.explore.judge.SetAside;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Shard;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ class ClosingLinesTest {
         List<Summary.Row> rows = Stream.of(results)
                 .map(result -> new Summary.Row(
                         "a case",
-                        List.of(),
+                        List.of(new ArmedFault.Aim("SADD", 1, "outage")),
                         result,
                         "LOST  Key cart lacks a coat. | CartTest.java:7 too few",
                         List.of(),
@@ -42,7 +43,7 @@ class ClosingLinesTest {
         assertThat(String.join("\n", new ClosingLines(all).lines())).startsWith("""
 Explored 2 of 5 tests in 10 s: 1 bug and 1 undecided case. 5 cases: 1 passed, 2 with a bug, 1 not judged, 1 not tried.
 Bug of CartTest#adds: LOST  Key cart lacks a coat.
-Undecided: MailTest#mails: 1 case fails, and the testkit cannot tell why. After a case: LOST  Key cart lacks a coat. | CartTest.java:7 too few
+Undecided: MailTest#mails: 1 case fails, and the testkit cannot tell why. After outage at SADD, call 1: LOST  Key cart lacks a coat. | CartTest.java:7 too few
 Not explored: ReportTest#sums, ReportTest#lists, because it fails.
 Not explored: MailTest#mails, because no case could be judged: failed, and no rule shows a bug (1).""");
     }
