@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Lets the waits of a test last until its application is at rest.
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  * <ol>
  *   <li>After a fault, the thread stands still once in each of its waits, and in each round of a loop.
  *   <li>A wait counts no time until the rest is {@linkplain Rest#FINAL final}.
- *   <li>Before a fault, the thread stands still in its final wait, or at the end of each round, so that a fault in late work comes before the test looks.
+ *   <li>Before a fault, the thread stands still in its final waits, or at the end of each round, so that a fault in late work comes before the test looks.
  * </ol>
  *
  * <p>Threading: the thread of the test; any thread can call {@link #uncounted}.
@@ -57,6 +58,7 @@ public final class HeldTest {
     private String lastPlace = "";
     private long lastNanos;
     private OptionalLong lastWaitNanos = OptionalLong.empty();
+    private String placeOfLastHold = "";
     private long progressAtLastHold = -1;
     private long writesAtRest = -1;
     private int lateHoldCount;
@@ -122,7 +124,8 @@ public final class HeldTest {
         }
         // This run can be slower than the runs without faults. A test that polls comes back often, and has waited a
         // whole rest by then.
-        activity.awaitFault(hold.lateWork(), progressAtLastHold < 0 ? rest : Rest.BRIEF);
+        activity.awaitFault(hold.lateWork(), wait.place().equals(placeOfLastHold) ? Rest.BRIEF : rest);
+        placeOfLastHold = wait.place();
         progressAtLastHold = activity.progressCount();
         lateHoldCount++;
         return true;
@@ -224,11 +227,15 @@ public final class HeldTest {
                 .max(Integer::compare)
                 .map(line -> Objects.requireNonNullElse(byLine.higherKey(line), Integer.MAX_VALUE))
                 .orElse(0);
+        Set<String> finalWaits = writesAtHolds.keySet().stream()
+                .filter(place -> writesAtHolds.get(place) == activity.writeCount() && !linesInLoops.containsKey(place))
+                .collect(Collectors.toSet());
         return new Hold(
                 hold.scope(),
                 hold.lastWait(),
                 hold.waitingMethod(),
                 roleOfLastWait(),
+                finalWaits,
                 Set.copyOf(ranOut),
                 hold.lateWork(),
                 lineAfterLoops);

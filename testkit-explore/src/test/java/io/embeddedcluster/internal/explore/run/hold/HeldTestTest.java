@@ -20,8 +20,8 @@ class HeldTestTest {
     private static final Duration REST = Duration.ofSeconds(6);
     private static final int EARLIER = 3;
     private static final int LAST = 7;
-    private static final Hold HOLD =
-            new Hold(Hold.Scope.EACH_WAIT, "line " + LAST, "", Hold.Role.FINAL, Set.of(), Duration.ofSeconds(1), 0);
+    private static final Hold HOLD = new Hold(
+            Hold.Scope.EACH_WAIT, "line " + LAST, "", Hold.Role.FINAL, Set.of(), Set.of(), Duration.ofSeconds(1), 0);
 
     private final GivenActivity activity = new GivenActivity();
     private HeldTest test = new HeldTest(activity, HOLD, REST, Rest.FINAL, false);
@@ -133,6 +133,22 @@ class HeldTestTest {
         IntStream.range(0, roundCount).forEach(any -> sendAndSleep());
 
         assertThat(test.learned().role()).isEqualTo(learned);
+    }
+
+    @Test
+    void testWaitsForTheFaultInItsFirstWaitAfterTheLastWrite() {
+        test = new HeldTest(activity, HOLD.with(Hold.Role.OTHER), REST, Rest.FINAL, true);
+        timeOut(LAST - 2, Kind.SLEEP, 200);
+        activity.writeCount++;
+        timeOut(LAST - 1, Kind.POLL, 200);
+        timeOut(LAST, Kind.POLL, 200);
+        Hold learned = test.learned().with(Hold.Role.FINAL);
+
+        test = new HeldTest(activity, learned, REST, Rest.FINAL, false);
+        assertThat(timeOut(LAST - 2, Kind.SLEEP, 200)).hasMillis(200);
+        long beforeNanos = activity.nanos;
+        test.after(new TestWait("line " + (LAST - 1), LAST - 1, Kind.POLL, false, beforeNanos, false));
+        assertThat(activity.nanos - beforeNanos).isGreaterThanOrEqualTo(REST.toNanos());
     }
 
     @Test
