@@ -13,7 +13,6 @@ import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.explore.summary.Summary;
-import io.embeddedcluster.internal.jvm.LoadedAgent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,7 +50,7 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         if (!search.baselines().calls().isEmpty()
                 && first.evidence().differences().stream().anyMatch(Difference.Decisive.class::isInstance)) {
             runner.watchCalls(); // Only the agent sees the answers to the test.
-            runner = LoadedAgent.find().isPresent() ? runner : begun.way().runner();
+            runner = runner.seesCalls() ? runner : begun.way().runner();
         }
         int tries = TRIES * confirmation.repeats().size() / confirmation.failureCount();
         for (int count = 0; count < tries; count++) {

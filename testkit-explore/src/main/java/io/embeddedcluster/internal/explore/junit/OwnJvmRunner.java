@@ -74,6 +74,11 @@ final class OwnJvmRunner implements Runner {
     }
 
     @Override
+    public boolean seesCalls() {
+        return LoadedAgent.find().isPresent();
+    }
+
+    @Override
     public void watchCalls() {
         if (!isAlone) {
             againstAgent = Optional.of("JUnit runs tests in parallel in this JVM");

@@ -34,6 +34,11 @@ public interface Runner {
     /** Lets later runs see whose call each request is. */
     default void watchCalls() {}
 
+    /** {@return whether the runs see the calls of the test} A JVM can refuse the agent. */
+    default boolean seesCalls() {
+        return true;
+    }
+
     /** {@return sentences about what the runs could not see} */
     default List<String> remarks() {
         return List.of();

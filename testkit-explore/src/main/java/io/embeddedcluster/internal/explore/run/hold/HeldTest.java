@@ -227,8 +227,9 @@ public final class HeldTest {
                 .max(Integer::compare)
                 .map(line -> Objects.requireNonNullElse(byLine.higherKey(line), Integer.MAX_VALUE))
                 .orElse(0);
-        Set<String> finalWaits = writesAtHolds.keySet().stream()
-                .filter(place -> writesAtHolds.get(place) == activity.writeCount() && !linesInLoops.containsKey(place))
+        Set<String> finalWaits = writesAtHolds.entrySet().stream()
+                .filter(place -> place.getValue() == activity.writeCount() && !linesInLoops.containsKey(place.getKey()))
+                .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         return new Hold(
                 hold.scope(),
