@@ -91,6 +91,19 @@ class AnswersOfCallsTest {
             return Long.parseLong(price);
         }
 
+        String price(String item) {
+            try (Jedis client = new Jedis(server)) {
+                return client.hget("prices", item);
+            } catch (JedisException failed) {
+                try (Jedis client = new Jedis(server)) {
+                    if (client.info("commandstats").contains("cmdstat_hget:")) {
+                        throw failed;
+                    }
+                    return client.hget("prices", item);
+                }
+            }
+        }
+
         String title(String item) {
             try (Jedis client = new Jedis(server)) {
                 if (client.get("title:" + item) == null) {
@@ -256,6 +269,25 @@ class AnswersOfCallsTest {
                         "#test: no bug.",
                         "  passed with a fallback: ",
                         "has gone on without HGET of key prices: key cart has \"coat for 5\", and \"coat for 7\" without faults");
+    }
+
+    /** The application repeats a read only if the server has not got it, as some drivers do. */
+    static class FragileReadTestCase extends OfCart {
+        @ExploreTest(except = "HSET")
+        void test(RedisCluster redis) {
+            try (Jedis owner = connect(redis)) {
+                owner.hset("prices", "coat", "7");
+            }
+            assertThat(cart(redis).price("coat")).isEqualTo("7");
+        }
+    }
+
+    @Test
+    @Tag("comparison")
+    void readThatFailsOnlyAfterALostAnswerIsNoDoubledWork() {
+        assertThat(explore(FragileReadTestCase.class, Reaction.THROW))
+                .contains(
+                        " 0 with a bug", "passed: lose-request [1]", "passed with a reported failure: lose-answer [1]");
     }
 
     static class CacheTestCase extends OfCart {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.confirm;
 
+import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.judge.Judge;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
@@ -51,8 +52,10 @@ public final class Suspect {
         return confirmation.suspicion().isFind() ? Optional.empty() : Optional.of(end(saved(confirmation.suspicion())));
     }
 
+    /** The repeat of a read cannot double any work. */
     private boolean bearsLostRequest() {
         return planned.withLostRequests()
+                .filter(_ -> report.hits().stream().noneMatch(hit -> hit.call().role() == RequestRole.READS))
                 .flatMap(other -> execute(FaultRun.further(other, search.baselines(), Purpose.COMPARE))
                         .runReport())
                 .filter(other -> Judge.of(other.evidence(), false) == Judgment.PASSED)
