@@ -111,6 +111,7 @@
 
     <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <awaitility.version>4.4.1</awaitility.version>
     <gson.version>2.15.0</gson.version>
     <re2j.version>1.9</re2j.version>

@@ -31,7 +31,7 @@ class ExploredClientsTest {
     @Test
     void senderIsTheApplicationIfOnlyTheTestConsumes() {
         assertThat(summary(SenderTestCase.class))
-                .contains("\nPRODUCE of topic orders by ", "own call: refuse-records [1]")
+                .contains("\nPRODUCE of topic orders by ", "hit the test or its input: refuse-records [1]")
                 .doesNotContain("FETCH", "left out");
     }
 

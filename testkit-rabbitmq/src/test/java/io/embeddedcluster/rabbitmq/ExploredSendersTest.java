@@ -61,7 +61,7 @@ class ExploredSendersTest {
     @Test
     void messageWithoutAQueueHasNoLeaderToLose() {
         assertThat(summary(UnroutedTestCase.class))
-                .contains("the fault had nothing to act on: lose-power [1], lose-leader [1]")
+                .contains("had nothing to act on: lose-power [1], lose-leader [1]")
                 .doesNotContain("no result");
     }
 

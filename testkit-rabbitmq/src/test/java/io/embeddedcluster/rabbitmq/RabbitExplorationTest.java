@@ -87,7 +87,7 @@ class RabbitExplorationTest {
         EngineExecutionResults results = run(TransientInputTestCase.class);
 
         assertThat(failures(results)).noneMatch(failure -> failure.contains("  Fault  "));
-        assertThat(table(results)).contains("reached the test", "lose-leader");
+        assertThat(table(results)).contains("hit the test", "lose-leader");
     }
 
     @EmbeddedRabbit(nodes = 1, queues = @RabbitQueue(name = "orders", type = QueueType.CLASSIC))

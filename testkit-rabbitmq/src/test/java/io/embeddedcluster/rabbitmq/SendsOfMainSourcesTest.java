@@ -183,7 +183,7 @@ class SendsOfMainSourcesTest {
     void sendOfAServiceInTheThreadOfTheTestGetsItsFaults(String setting, String value) throws Exception {
         String summary = Summaries.of(project.loadClass("shop.CallsService"), Map.of(setting, value));
 
-        assertThat(summary).contains("nack [1]").doesNotContain("left out", "the test's own call");
+        assertThat(summary).contains("nack [1]").doesNotContain("left out", "hit the test");
     }
 
     /** The first and the third message come from the test. All three have one channel and one exchange. */

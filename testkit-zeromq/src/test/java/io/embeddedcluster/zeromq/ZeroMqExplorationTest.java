@@ -243,7 +243,7 @@ class ZeroMqExplorationTest {
         Outcome outcome = Outcome.of(OwnRequestTestCase.class);
 
         assertThat(outcome.failures()).singleElement().asString().contains("no case could be judged");
-        assertThat(outcome.table()).contains("reached the test", "lose-request");
+        assertThat(outcome.table()).contains("hit the test", "lose-request");
     }
 
     @EmbeddedZeroMq

@@ -115,7 +115,7 @@ class ExplorationResultTest {
     void faultWithoutATargetAndFaultThatOutlastsTheTestHaveNotPassed() {
         assertThat(summary(run(BriefTestCase.class)))
                 .contains(
-                        "the fault had nothing to act on: expire-keys [1]",
+                        "had nothing to act on: expire-keys [1]",
                         "the test did not wait for the whole result: outage [1]");
     }
 
