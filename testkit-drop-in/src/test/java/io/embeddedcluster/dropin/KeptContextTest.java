@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -164,23 +163,15 @@ class KeptContextTest {
         assertThat(explore(BatchingTestCase.class)).contains(" 0 with a bug").doesNotContain(NEW_CONTEXT);
     }
 
-    /** The testkit does not see the state of a bean in a static field. */
-    private static final class Contexts {
-        private static final AtomicReference<Shipper> LAST = new AtomicReference<>();
-        private static volatile boolean isUsed;
-
-        private Contexts() {}
-
-        static void noteRunOf(Shipper shipper) {
-            isUsed = shipper.equals(LAST.getAndSet(shipper));
-        }
-    }
-
     @EnableAutoConfiguration
     static class Shipper {
         final Set<String> seen = ConcurrentHashMap.newKeySet();
         final AtomicInteger failureCount = new AtomicInteger();
         final ConcurrentMapCache cache = new ConcurrentMapCache("stock");
+
+        /** The testkit cannot read this object of a library. */
+        final ConcurrentMapCache runs = new ConcurrentMapCache("runs");
+
         final JdbcTemplate database;
         final TransactionTemplate transactions;
         final KafkaTemplate<String, String> kafka;
@@ -225,12 +216,16 @@ class KeptContextTest {
                 throw failure;
             }
             if (kind.equals("batching")) {
-                updateTwice(order, Contexts.isUsed ? 1 : 2);
+                updateTwice(order, isUsed() ? 1 : 2);
             }
             kafka.send("shipped", order).join();
             if (kind.equals("seen")) {
                 seen.add(order);
             }
+        }
+
+        boolean isUsed() {
+            return runs.getNativeCache().size() > 1;
         }
 
         /** A warm application often needs fewer transactions for the same writes. */
@@ -254,7 +249,7 @@ class KeptContextTest {
         ConsumerFactory<String, String> consumers;
 
         void order() {
-            Contexts.noteRunOf(shipper);
+            shipper.runs.put(new Object(), "begun");
             ORDERS.forEach(order -> shipper.kafka.send("orders", order).join());
             List<String> shipped = new ArrayList<>();
             try (Consumer<String, String> reader = consumers.createConsumer()) {
@@ -344,7 +339,7 @@ class KeptContextTest {
             try {
                 super.order();
             } catch (AssertionError doubled) {
-                if (Contexts.isUsed) {
+                if (shipper.isUsed()) {
                     throw doubled;
                 }
             }

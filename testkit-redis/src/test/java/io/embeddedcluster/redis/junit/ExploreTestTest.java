@@ -386,7 +386,7 @@ WRONG  Key count has "2", and "1" without faults.
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.getSuppressed())
                         .anyMatch(note -> note.getMessage().startsWith("The test fails without any fault")));
-        assertThat(failures(run(FlakyTestCase.class)))
+        assertThat(failures(run(FlakyTestCase.class, WITHOUT_WORKERS)))
                 .singleElement()
                 .satisfies(failure -> assertThat(failure.getSuppressed())
                         .anyMatch(note -> note.getMessage().startsWith("The test fails now and then")));

@@ -14,6 +14,7 @@ import io.embeddedcluster.world.junit.ExploreTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -138,7 +140,10 @@ class FoundBugsTest {
 
     /** Every second error of the worker costs an order. */
     static class RaceTestCase extends Shop {
-        private static final AtomicInteger ERRORS = new AtomicInteger();
+
+        /** It stands for chance, so the testkit must not see its state. */
+        private static final PrimitiveIterator.OfInt ERRORS =
+                IntStream.iterate(1, count -> count + 1).iterator();
 
         @ExploreTest
         void test(RedisCluster redis) {
@@ -151,7 +156,7 @@ class FoundBugsTest {
                             client.sadd("shipped", order);
                             shipped.add(order);
                         } catch (JedisException failed) {
-                            if (ERRORS.incrementAndGet() % 2 == 0) {
+                            if (ERRORS.nextInt() % 2 == 0) {
                                 open.add(order);
                             }
                         }

@@ -30,6 +30,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -87,9 +88,13 @@ class WorkersTest {
     static class CounterTestCase {
         private static final List<RedisCluster> RUNS = new CopyOnWriteArrayList<>();
 
+        @BeforeEach
+        void noteRun(RedisCluster redis) {
+            RUNS.add(redis);
+        }
+
         @ExploreTest(except = {"GET", "close", "late", "restart", "then"})
         void test(RedisCluster redis) {
-            RUNS.add(redis);
             counts(redis);
         }
     }
