@@ -2,9 +2,11 @@ package io.embeddedcluster.internal.explore.judge;
 
 /** Why the judge has got no record of a case. */
 public enum Unjudged implements Result {
-    /** Only the files of earlier releases have this result, and the next two results. */
+    /** The start ended with an error. Only the files of earlier releases have this result. */
     START_FAILED(Doubt.NO_RESULT),
+    /** The test failed before the application could recover. Only the files of earlier releases have this result. */
     FAULT_LASTED(Doubt.EARLY),
+    /** The servers gave up a message sooner than real servers. Only the files of earlier releases have this result. */
     SHORT_TIMERS(Doubt.NO_RESULT),
     UNKNOWN(Doubt.NO_RESULT),
     NOT_TRIED(Category.NOT_TRIED, "not tried"),
