@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.judge.DeniedSuccess;
+import io.embeddedcluster.internal.explore.judge.Overwrite;
 import io.embeddedcluster.internal.explore.judge.SilentLoss;
 import io.embeddedcluster.internal.moment.Hit;
 import io.embeddedcluster.internal.moment.SeenCall;
@@ -14,6 +15,9 @@ record WrongAnswer(Course course) {
         return course.harm().difference().flatMap(difference -> switch (difference) {
             case SilentLoss _ -> hiddenFailure();
             case DeniedSuccess _ -> Optional.of(unknownOutcome());
+            case Overwrite overwrite ->
+                Optional.of(Mechanism.told("the application went on without the failed " + overwrite.read()
+                        + ", and overwrote the value"));
             default -> Optional.empty();
         });
     }

@@ -52,6 +52,7 @@ final class CallRules {
                 .or(() -> DeadLetter.conduct(failed))
                 .or(rules::ofFailedRead)
                 .or(rules::ofFallback)
+                .or(rules::ofOverwrite)
                 .orElse(Conduct.UNKNOWN);
     }
 
@@ -176,5 +177,16 @@ final class CallRules {
                         .anyMatch(call ->
                                 call.hasMetFault() && call.answer().isUnusual() && call.answer() != Comparison.ERROR);
         return Fallback.of(failed, hasOtherAnswer).map(Conduct::decidedBy);
+    }
+
+    private Optional<Conduct> ofOverwrite() {
+        boolean isSilent = !writing.isEmpty()
+                && writing.stream().allMatch(call -> call.answer() == Comparison.USUAL && !call.isJob());
+        return Overwrite.of(failed)
+                .filter(overwrite -> isSilent
+                        && !hasWaited
+                        && !mayStillCome(false)
+                        && failed.run().usual().isRead(overwrite.value().place()))
+                .map(Conduct::decidedBy);
     }
 }

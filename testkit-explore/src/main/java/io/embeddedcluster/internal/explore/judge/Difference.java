@@ -171,7 +171,7 @@ public sealed interface Difference extends Serializable permits Difference.AtPla
 
     /** A difference beside which the other differences say nothing, because the fault or the failed call explains them. */
     sealed interface Decisive extends Difference
-            permits Stop, HalfOfCall, DeadLetter.HalfOfDelivery, SilentLoss, DeniedSuccess, Fallback {
+            permits Stop, HalfOfCall, DeadLetter.HalfOfDelivery, SilentLoss, DeniedSuccess, Fallback, Overwrite {
         /** {@return a text that is equal for two differences that show one bug} */
         String signature();
 
