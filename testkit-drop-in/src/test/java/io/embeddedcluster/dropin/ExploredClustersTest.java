@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -79,6 +81,40 @@ class ExploredClustersTest {
             })
     void bugIsFoundBehindAContainer(Class<?> testCase) {
         requireFind(Build.withSwitch(testCase, OTHER_FAULTS), "DropIn.world()");
+    }
+
+    @Test
+    void findAsksForTheFileOfRedisOnlyAfterARestart() {
+        String setting = "ignore=appendonly";
+
+        assertThat(Build.withSwitch(MethodTestCase.class, OTHER_FAULTS).failures)
+                .singleElement()
+                .asString()
+                .doesNotContain(setting);
+        assertThat(Build.withSwitch(PatientTestCase.class, "lose-,close-,late-,outage,before,loading,then,IDLE")
+                        .failures)
+                .singleElement()
+                .asString()
+                .contains(setting);
+    }
+
+    static class PatientTestCase {
+        @Test
+        void test() {
+            try (GenericContainer<?> redis = redis()) {
+                redis.start();
+                assertThat(incrementPatiently(address(redis))).isOne();
+            }
+        }
+
+        private static long incrementPatiently(String address) {
+            try (Jedis client = new Jedis(HostAndPort.from(address))) {
+                return client.incr("count");
+            } catch (JedisException down) {
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+                return incrementPatiently(address);
+            }
+        }
     }
 
     @ParameterizedTest

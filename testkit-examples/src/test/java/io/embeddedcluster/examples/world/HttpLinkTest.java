@@ -24,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -163,7 +164,8 @@ class HttpLinkTest {
             strings = {
                 "{\"amount\": 5, \"idempotency_key\": \"KEY\"}",
                 "{\"idempotencyKey\":\"KEY\"}",
-                "{\"requestId\":\"KEY\"}",
+                "{\"clientToken\":\"KEY\"}",
+                "{\"requestId\":\"KEYe4567e8-9b12-43a4-a564-266141740000\"}",
                 "amount=5&IdempotencyToken=KEY",
                 "<pay><idempotenceKey>KEY</idempotenceKey></pay>"
             })
@@ -177,11 +179,25 @@ class HttpLinkTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"idempotencyKey\": null}", "{\"idempotencyKey\": \"\"}", "{\"idempotent\": true}"})
-    void anEmptyFieldIsNoKey(String body) throws Exception {
+    @ValueSource(
+            strings = {
+                "{\"idempotencyKey\": null}",
+                "{\"idempotencyKey\": \"\"}",
+                "{\"idempotent\": true}",
+                "{\"requestId\": 7}"
+            })
+    void anEmptyFieldOrAnIdOfTheBusinessIsNoKey(String body) throws Exception {
         send(request("POST", "/payments", body));
 
         assertThat(send(request("POST", "/payments", body)).body()).startsWith("answer 2 ");
+    }
+
+    @Test
+    void aRequestIdWithAnotherBodyReachesTheStub() throws Exception {
+        String id = "requestId=" + UUID.randomUUID();
+        send(request("POST", "/payments", id + "&step=1"));
+
+        assertThat(send(request("POST", "/payments", id + "&step=2")).body()).startsWith("answer 2 ");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.agenda.Agenda;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.report.Picture;
+import io.embeddedcluster.internal.text.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ final class Search {
         JudgedCase end = story.end(isStopped);
         Result result = end.result();
         agenda.learn(planned, result, parts.runs().await(story.firstRun()).runReport());
-        parts.pictures().add(planned.name(), end.picture(), result == Judgment.PASSED, result.isFind());
+        parts.pictures().add(Shown.line(planned.words()), end.picture(), result == Judgment.PASSED, result.isFind());
         results.put(planned, end.with(Picture.NONE));
         if (result.isFind() || result == SetAside.NOT_REPEATED) {
             parts.way().giveBack(parts.time(), story.begun().begin());

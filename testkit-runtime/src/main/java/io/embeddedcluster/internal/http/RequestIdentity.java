@@ -29,16 +29,20 @@ public record RequestIdentity(String request, Optional<String> key, String sende
 
     private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
 
-    /** As a header, a request id only traces a request. */
-    private static final String NAME_IN_FIELD =
-            "request[-_]?(?:id|token)|client[-_]?token|dedup(?:lication|e)?[-_]?(?:key|id)";
+    private static final String NAME_IN_FIELD = "(?:request|client)[-_]?token|dedup(?:lication|e)?[-_]?(?:key|id)";
+
+    private static final String BEFORE_VALUE = "(?:\"\\s*+:\\s*+(?!null)\"?|[=>])";
+
+    /** This field can also name a thing of the business, so only a generated value counts. As a header, it only traces a request. */
+    private static final Pattern REQUEST_ID = Pattern.compile(
+            "(?i)\\brequest[-_]?id" + BEFORE_VALUE + "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
 
     /** Providers put their own words before the name, as in {@code X-Idempotency-Key}. */
     private static final Pattern KEY_IN_HEADER = Pattern.compile(".*" + NAME_OF_KEY);
 
     /** A field of JSON, of a form or of a query, or an element of XML. */
-    private static final Pattern KEY_IN_FIELD = Pattern.compile(
-            "(?i)(?:" + NAME_OF_KEY + "|" + NAME_IN_FIELD + ")(?:\"\\s*+:\\s*+(?!null)\"?|[=>])([^\"&<,}\\s]+)");
+    private static final Pattern KEY_IN_FIELD =
+            Pattern.compile("(?i)(?:" + NAME_OF_KEY + "|" + NAME_IN_FIELD + ")" + BEFORE_VALUE + "([^\"&<,}\\s]+)");
 
     /** The words in the names of headers and parameters that have a new value in each attempt. */
     private static final String OF_ATTEMPT =
@@ -60,22 +64,23 @@ public record RequestIdentity(String request, Optional<String> key, String sende
         Matcher boundary = BOUNDARY.matcher(head.header("content-type"));
         return new RequestIdentity(
                 head.method() + " " + head.target(),
-                HttpCall.SAFE.contains(head.method()) ? Optional.empty() : key(head, body),
+                HttpCall.SAFE.contains(head.method()) ? Optional.empty() : key(head, body, text),
                 sender(head),
                 boundary.find() ? RecordText.of(latin1(body).replace(boundary.group(1), "")) : text);
     }
 
-    private static Optional<String> key(HttpHead head, ByteBuffer body) {
+    private static Optional<String> key(HttpHead head, ByteBuffer body, String contents) {
         Stream<String> inHeaders = head.headers().entrySet().stream()
                 .filter(header -> KEY_IN_HEADER.matcher(header.getKey()).matches())
                 .map(Map.Entry::getValue);
-        Stream<String> inFields = Stream.of(
-                        head.target(),
-                        latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES))))
-                .flatMap(text -> KEY_IN_FIELD.matcher(text).results())
-                .map(field -> field.group(1));
-        List<String> keys =
+        String fields = head.target() + " "
+                + latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES)));
+        Stream<String> inFields = KEY_IN_FIELD.matcher(fields).results().map(field -> field.group(1));
+        // With another body, the same request id is another request, and no misuse of a key.
+        Stream<String> ids = REQUEST_ID.matcher(fields).results().limit(1).map(id -> id.group(1) + contents);
+        List<String> named =
                 Stream.concat(inHeaders, inFields).filter(key -> !key.isBlank()).toList();
+        List<String> keys = named.isEmpty() ? ids.toList() : named;
         return keys.isEmpty() ? Optional.empty() : Optional.of(RecordText.of(String.join(" ", keys)));
     }
 

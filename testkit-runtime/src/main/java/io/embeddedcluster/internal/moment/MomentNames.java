@@ -16,6 +16,7 @@ public final class MomentNames {
 
     static final String SHORT_NUMBER = "\\d{1,7}";
 
+    static final String BY_CLIENT = " by client ";
     private static final String BYTES = "[bytes]";
     private static final String CUT = "[...]";
     private static final int MOST_CHARS = 80;
@@ -39,6 +40,14 @@ public final class MomentNames {
             return part.group().matches(SHORT_NUMBER) && (isInWord || !isData) ? part.group() : "#";
         });
         return kept.length() > MOST_CHARS ? general(name) : quotable(kept);
+    }
+
+    /** {@return a text whose client has no digit in its id} Stored files and printed code can have this form, as in {@code consumer-e#e}. */
+    public static String withMaskedClient(String text) {
+        int client = text.indexOf(BY_CLIENT);
+        return client < 0
+                ? text
+                : text.substring(0, client) + text.substring(client).replaceAll("\\d+", "#");
     }
 
     private static String quotable(String name) {
@@ -66,6 +75,7 @@ public final class MomentNames {
     /** {@return whether the name of a moment has a part that a user has written in either form} */
     public static boolean contains(String moment, String part) {
         return moment.contains(part)
+                || withMaskedClient(moment).contains(part)
                 || (!part.contains(CUT) && Wildcards.occursIn(comparable(moment), comparable(part)));
     }
 }

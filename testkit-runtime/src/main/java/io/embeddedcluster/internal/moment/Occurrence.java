@@ -185,7 +185,7 @@ public record Occurrence(
 
     /** {@return whether a moment stands for this request with any subject} */
     public boolean hasWideName(String moment) {
-        return moment.equals(widestName()) || moment.equals(wideName());
+        return moment.equals(widestName()) || isName(moment, wideName());
     }
 
     /** {@return whether a moment with this name stands for this occurrence} */
@@ -195,14 +195,20 @@ public record Occurrence(
                         || subjects().stream()
                                 .anyMatch(subject -> Stream.of(name(subject), nameForAnyClient(subject))
                                         .anyMatch(name ->
-                                                moment.equals(name) || moment.equals(withNumbers(name, subject)))));
+                                                isName(moment, name) || isName(moment, withNumbers(name, subject)))));
+    }
+
+    private static boolean isName(String moment, String name) {
+        return moment.equals(name) || moment.equals(MomentNames.withMaskedClient(name));
     }
 
     /** Each run can give the work to another instance, so the name has only the application. */
     private String actor() {
         return application()
                 .map(name -> " by " + name)
-                .orElseGet(() -> request.clientId().isEmpty() ? "" : " by client " + general(request.clientId()));
+                .orElseGet(() -> request.clientId().isEmpty()
+                        ? ""
+                        : MomentNames.BY_CLIENT + MomentNames.exact(request.clientId(), true));
     }
 
     /** {@return a name without the parts that differ between two runs} */

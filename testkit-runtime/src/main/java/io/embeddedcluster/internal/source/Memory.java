@@ -124,7 +124,7 @@ public final class Memory {
         }
     }
 
-    /** Notes that a place has state that nobody can read. */
+    /** Notes that a place has state that this class cannot read. */
     public void noteUnreadable(String place) {
         note(place, unreadable.get());
     }

@@ -36,6 +36,23 @@ class OccurrenceTest {
     }
 
     @Test
+    void clientKeepsTheDigitsInsideItsWordsAndAnswersToItsMaskedName() {
+        RequestSubject subject = new RequestSubject("topic", "orders");
+        Occurrence fetch = new Occurrence(
+                null,
+                "broker-1",
+                new EdgeRequest("FETCH", "", "consumer-e2e-17", 0, new TreeSet<>(Set.of(subject)), false),
+                RequestRole.RECEIVES,
+                FaultType.Side.AFTER,
+                Optional.empty());
+
+        assertThat(fetch.name(subject)).isEqualTo("FETCH of topic orders by client consumer-e2e-#");
+        assertThat(fetch.isOf(fetch.name(subject))).isTrue();
+        assertThat(fetch.isOf("FETCH of topic orders by client consumer-e#e-#")).isTrue();
+        assertThat(fetch.isOf("FETCH of topic orders by client consumer-e3e-#")).isFalse();
+    }
+
+    @Test
     void binaryPartsHaveAMarkThatAnAcceptedFindMayLack() {
         String magic = new String(new byte[] {(byte) 0xac, (byte) 0xed}, StandardCharsets.UTF_8);
 

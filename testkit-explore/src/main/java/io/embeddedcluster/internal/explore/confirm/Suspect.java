@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** A case whose first run has left a record. Each step returns the end of the case, or nothing if the case can still be a find. */
 public final class Suspect {
@@ -64,7 +65,7 @@ public final class Suspect {
 
     /** Asks the user's accepted finds. */
     public Optional<JudgedCase> ifUserAcceptsIt() {
-        return report.kinds().stream()
+        return Stream.of(report.kind(), report.kindOfData())
                         .anyMatch(kind ->
                                 search.spec().accepted().has(search.spec().test(), planned, kind))
                 ? Optional.of(end(SetAside.ACCEPTED))

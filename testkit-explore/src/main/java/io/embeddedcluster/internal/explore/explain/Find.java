@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.judge.HarmOfSteps;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.judge.Words;
@@ -47,12 +48,13 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
         Headline harm = headline(differences);
         Mechanism mechanism = Mechanism.of(new OpenWorld(run).course(harm, differences));
 
+        Sentences spelling = Sentences.of(failed);
         List<String> facts = new ArrayList<>();
-        facts.add(FindText.head(run.report().kind(), harm.sentence()));
+        facts.add(FindText.head(run.report().kind(), spelling.begin(FindText.withoutFullStop(harm.words()))));
         facts.add(Label.FAULT.before(
                 Words.capitalized(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "."));
         line.ifPresent(known -> facts.add(Label.LINE.before(known.sentence() + ".")));
-        mechanism.text().map(Label.THEN::before).ifPresent(facts::add);
+        mechanism.text(spelling).map(Label.THEN::before).ifPresent(facts::add);
         warning.map(Label.LOG::before).ifPresent(facts::add);
         facts.add(Label.TEST.before(place() + failureOfTest(result)));
         mechanism
@@ -155,22 +157,12 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     /** If the data does not show the harm, the steps or the servers can show it. */
     private Headline withBehavior(Headline ofData, List<Difference> differences) {
         FailedTest failed = run.conclusions();
-        boolean isOfSteps = run.report().kinds().size() > 1;
-        Optional<String> words = switch (run.report().kind()) {
-            case STUCK ->
-                failed.times()
-                        .endlessRetry()
-                        .filter(_ -> isOfSteps)
-                        .map(retry -> "the application repeats " + retry.name()
-                                + " again and again, and never finishes its work");
-            case DOUBLED ->
-                Optional.of("a message has come twice, and the test sees the second delivery in its result")
-                        .filter(_ -> isOfSteps);
-            case WRONG ->
-                new OpenWorld(run).newFacts().findFirst().filter(_ -> differences.isEmpty() && failed.hasWaited());
-            default -> Optional.empty();
-        };
-        return words.map(known -> ofData.toldAs(known, "")).orElse(ofData);
+        boolean lacksData = run.report().kind() == FindKind.WRONG && differences.isEmpty() && failed.hasWaited();
+        return failed.harmOfSteps(run.report().kindOfData())
+                .map(HarmOfSteps::words)
+                .or(() -> lacksData ? new OpenWorld(run).newFacts().findFirst() : Optional.empty())
+                .map(words -> ofData.toldAs(words, ""))
+                .orElse(ofData);
     }
 
     /** If the test has waited in vain, the effects that the application had without faults show which message is missing. */

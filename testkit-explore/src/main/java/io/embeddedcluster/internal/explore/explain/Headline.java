@@ -91,15 +91,6 @@ record Headline(
                 .isPresent();
     }
 
-    /** {@return the words as a sentence, without its full stop} The name of the place keeps its case. */
-    String sentence() {
-        String text = FindText.withoutFullStop(words);
-        return place.filter(known -> text.startsWith(known.name() + " ") && !text.startsWith(known.toString()))
-                        .isPresent()
-                ? text
-                : Words.capitalized(text);
-    }
-
     /** {@return the values as a user sees them, in one text} */
     String shownValues() {
         return shown(values);

@@ -2,7 +2,6 @@ package io.embeddedcluster.internal.explore.explain;
 
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FindKind;
-import io.embeddedcluster.internal.explore.judge.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -89,8 +88,8 @@ record Mechanism(List<String> sentences, Optional<Cure> cure) {
     }
 
     /** {@return the line Then; empty if the run has shown nothing} */
-    Optional<String> text() {
-        return Optional.of(sentences.stream().map(Words::capitalized).collect(Collectors.joining(". ", "", ".")))
+    Optional<String> text(Sentences spelling) {
+        return Optional.of(sentences.stream().map(spelling::begin).collect(Collectors.joining(". ", "", ".")))
                 .filter(any -> !sentences.isEmpty());
     }
 }

@@ -128,13 +128,11 @@ record UndoneWork(Course course) {
 
     /** A consumer that asks in vain until the failure has not stopped. It can have passed the message for several reasons. */
     private boolean stillAsksFor(FollowedMessage message) {
-        long faultNanos = course.hit().nanos();
-        long halfwayNanos = faultNanos + (course.failed().times().nanos() - faultNanos) / 2;
         return Objects.requireNonNull(course.failed().run().failure()).steps().kinds().stream()
                 .anyMatch(kind -> kind.form() == StepLog.Form.EMPTY_ANSWER
                         && kind.role() == RequestRole.RECEIVES
                         && kind.moment().reaches(message.source())
-                        && kind.cameAfter(halfwayNanos));
+                        && course.failed().times().goesOn(kind));
     }
 
     /** A row that only this run has can be work that waits for a relay. Then the mark has done its job. */

@@ -159,21 +159,12 @@ public final class FailedTest {
     }
 
     /**
-     * {@return the kind of the find, and then the kind that the data alone shows, if it differs} A user can accept each of them. Work is not lost while
-     * the application still tries it, and a second delivery shows that a result in memory is doubled.
+     * Returns the harm that only the steps show.
+     *
+     * @param ofData the kind that the data alone shows
      */
-    public List<FindKind> kinds() {
-        FindKind ofData = FindKind.of(withoutUnaskedWork());
-        if (ofData == FindKind.LOST
-                && decisive.isEmpty()
-                && times.endlessRetry().isPresent()) {
-            return List.of(FindKind.STUCK, ofData);
-        }
-        boolean isOnlyRedelivered = decisive.isEmpty()
-                && askedDifferences.isEmpty()
-                && !findings().isEmpty()
-                && findings().keySet().stream().allMatch(FindingName::isOfSecondDelivery);
-        return ofData == FindKind.WRONG && isOnlyRedelivered ? List.of(FindKind.DOUBLED, ofData) : List.of(ofData);
+    public Optional<HarmOfSteps> harmOfSteps(FindKind ofData) {
+        return decisive.isPresent() ? Optional.empty() : HarmOfSteps.of(this, ofData);
     }
 
     private LongUnaryOperator askedShare() {

@@ -145,18 +145,22 @@ public final class FailureTimes {
         return repeated(kind -> kind.role() == RequestRole.DELIVERS);
     }
 
-    /** {@return a delivery or a write that has come again and again, still in the second half of the time between fault and failure} */
-    public Optional<StepLog.Kind> endlessRetry() {
-        long halfwayNanos = nanos - sinceFault().toNanos() / 2;
+    /** {@return a delivery or a write that has come again and again, and still goes on} */
+    Optional<StepLog.Kind> endlessRetry() {
         return steps.kinds().stream()
                 .filter(kind ->
                         kind.role() == RequestRole.DELIVERS || kind.role().isWrite())
                 .filter(kind -> usual.background() != null
                         && !usual.isBackground(kind.name())
                         && !usual.isBackground(kind.moment()))
-                .filter(kind -> kind.count() >= 2 * usual.countsOf(kind.name()).getMax() + LEAST_RETRIES
-                        && kind.cameAfter(halfwayNanos))
+                .filter(kind ->
+                        kind.count() >= 2 * usual.countsOf(kind.name()).getMax() + LEAST_RETRIES && goesOn(kind))
                 .findFirst();
+    }
+
+    /** {@return whether a kind of step still comes in the second half of the time between the first fault and the failure} */
+    public boolean goesOn(StepLog.Kind kind) {
+        return kind.cameAfter(nanos - sinceFault().toNanos() / 2);
     }
 
     private Optional<StepName> repeated(Predicate<StepLog.Kind> isWanted) {

@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.StepName;
 import io.embeddedcluster.internal.catalog.WorkKind;
 import io.embeddedcluster.internal.explore.record.State;
-import io.embeddedcluster.internal.explore.record.TestReads;
 import io.embeddedcluster.internal.moment.Hit;
 import java.util.List;
 import java.util.Objects;
@@ -27,16 +26,10 @@ public record Fallback(StepName read, Difference.@Nullable OtherValue value) imp
                 && differences.stream()
                         .allMatch(each ->
                                 each instanceof Difference.OtherValue other && hasUsualCount(failed, other.place()));
-        // An application that overwrites what it could not read has lost an update.
-        boolean hasOverwritten = differences.stream()
-                .flatMap(each -> each.site().stream())
-                .anyMatch(place -> hits.stream()
-                        .flatMap(hit -> hit.call().steps().stream())
-                        .anyMatch(step -> TestReads.isSame(step.target(), place)));
         if (hits.isEmpty()
                 || !hits.stream().allMatch(Hit::failsRead)
                 || !hasDoneAllWrites
-                || hasOverwritten
+                || Overwrite.of(failed).isPresent()
                 || !failed.findings().isEmpty()
                 || failed.reordering().isPresent()
                 || (differences.isEmpty() && !hasOtherAnswer)) {

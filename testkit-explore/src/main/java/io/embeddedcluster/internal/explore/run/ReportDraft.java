@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
+import io.embeddedcluster.internal.explore.judge.HarmOfSteps;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.record.FirstWarning;
 import io.embeddedcluster.internal.explore.record.RunRecord;
@@ -40,6 +41,7 @@ final class ReportDraft implements AutoCloseable {
 
     RunReport complete(RunRecord record, Evidence evidence, Optional<FailedTest> failed, WatchedTest test) {
         Evidence shown = failed.map(FailedTest::withoutUnaskedWork).orElse(evidence);
+        FindKind ofData = FindKind.of(shown);
         List<String> notes = Stream.concat(
                         deaths.ofThreads().stream().limit(1),
                         shown.differences().stream().map(Difference::note))
@@ -52,7 +54,10 @@ final class ReportDraft implements AutoCloseable {
                 run.keepsRecord() ? record : null,
                 evidence,
                 record.hits(),
-                failed.map(FailedTest::kinds).orElseGet(() -> List.of(FindKind.of(evidence))),
+                ofData,
+                failed.flatMap(known -> known.harmOfSteps(ofData))
+                        .map(HarmOfSteps::kind)
+                        .orElse(ofData),
                 failed.map(FailedTest::signature).orElse(""),
                 faults.lastLine(callers).orElse(null),
                 warning.text(record.hits().stream().anyMatch(Hit::killsApplication))

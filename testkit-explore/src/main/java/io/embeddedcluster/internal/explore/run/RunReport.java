@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.explore.run;
 
 import io.embeddedcluster.internal.explore.judge.Evidence;
-import io.embeddedcluster.internal.explore.judge.FailedTest;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.record.RunRecord;
@@ -17,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param record null unless the order asks for it, because it can be large
  * @param hits the faults that have come
- * @param kinds as in {@link FailedTest#kinds}
+ * @param kindOfData the kind of the find that the data alone shows
+ * @param kind of the find, if the run shows a bug. A user can accept each of the two kinds
  * @param signature equal for two failures that show one bug; empty if the test has passed
  * @param line of the application at the last fault; null if it is not known
  * @param warning a line of the application's log after the first fault; null if the run has seen no such line
@@ -30,7 +30,8 @@ public record RunReport(
         @Nullable RunRecord record,
         Evidence evidence,
         List<Hit> hits,
-        List<FindKind> kinds,
+        FindKind kindOfData,
+        FindKind kind,
         String signature,
         @Nullable CallLine line,
         @Nullable String warning,
@@ -40,11 +41,6 @@ public record RunReport(
         List<LaterMoments.SecondFault> secondFaults)
         implements Serializable {
 
-    /** {@return the kind of the find, if the run shows a bug} */
-    public FindKind kind() {
-        return kinds.getFirst();
-    }
-
     /** {@return whether the testkit has held the test after a fault} */
     public boolean wasHeld() {
         return !longestHold.isZero();
@@ -52,6 +48,6 @@ public record RunReport(
 
     /** {@return texts of which two failures share one if they show one bug} Different faults can lead one line of the application to the same harm. */
     public List<String> signatures() {
-        return line == null ? List.of(signature) : List.of(signature, kind() + " " + line.place());
+        return line == null ? List.of(signature) : List.of(signature, kind + " " + line.place());
     }
 }

@@ -93,6 +93,7 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
         /** The line of an earlier release can have a secret that the name has lost. */
         private static boolean matches(String withStars, String name) {
             return Wildcards.matches(name, withStars)
+                    || Wildcards.matches(MomentNames.withMaskedClient(name), withStars)
                     || Stream.of(withStars, Secrets.hide(withStars))
                             .anyMatch(line ->
                                     Wildcards.matches(MomentNames.comparable(name), MomentNames.comparable(line)));

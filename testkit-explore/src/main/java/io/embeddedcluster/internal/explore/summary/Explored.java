@@ -167,7 +167,7 @@ public final class Explored {
 
     private static Grid.Case inGrid(Summary.Row row) {
         return new Grid.Case(
-                row.name(),
+                row.words(),
                 row.aims().stream()
                         .map(aim -> new Grid.Fault(aim.moment(), aim.call(), aim.fault()))
                         .toList(),

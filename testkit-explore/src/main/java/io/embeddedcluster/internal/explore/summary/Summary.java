@@ -195,7 +195,7 @@ public record Summary(
         Map<String, String> lines = new LinkedHashMap<>();
         rows.forEach(row -> row.notes()
                 .forEach(note -> lines.putIfAbsent(
-                        note.replaceAll("\".*?\"|\\d+", ""), "Note: after " + row.words() + ", " + note + ".")));
+                        note.replaceFirst("[\"\\d].*\\(", "("), "Note: after " + row.words() + ", " + note + ".")));
         return List.copyOf(lines.values());
     }
 

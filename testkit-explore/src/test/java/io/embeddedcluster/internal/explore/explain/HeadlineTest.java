@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -44,11 +44,8 @@ class HeadlineTest {
 
     @Test
     void nameKeepsItsCase() {
-        Headline harm =
-                new Headline("", Optional.empty(), Optional.empty(), Optional.of(Place.list("orders")), List.of());
-
         assertThat(Stream.of("list orders lacks it", "orders has no consumer", "shipper-1 has ended")
-                        .map(words -> harm.toldAs(words, "").sentence()))
+                        .map(new Sentences(Set.of("orders"))::begin))
                 .containsExactly("List orders lacks it", "orders has no consumer", "shipper-1 has ended");
     }
 }

@@ -73,6 +73,14 @@ class AcceptedFindsTest {
     }
 
     @Test
+    void storedLineWithAMaskedClientKeepsItsMeaning() throws IOException {
+        AcceptedFinds finds = read("*: lost at ACK by client shop-e#e-# because it is rare", StandardCharsets.UTF_8);
+
+        assertThat(finds.has(TEST, planned("outage", "ACK by client shop-e2e-#"), FindKind.LOST))
+                .isTrue();
+    }
+
+    @Test
     void printedLineWorksOnlyWithAReason() throws IOException {
         Case planned = planned("lose-answer", "INCR of key #");
         String line = AcceptedFinds.NONE

@@ -138,12 +138,12 @@ record ReplicaCustomizer(
         Set<String> processors = Stream.of(BeanPostProcessor.class, BeanFactoryPostProcessor.class)
                 .flatMap(first::namesOf)
                 .collect(Collectors.toSet());
+        Memory memory = Memory.ofBeans(TestCode.of(first.testClass()));
         Stream<String> ofTest = Stream.of(first.factory().getBeanDefinitionNames())
                 .filter(name -> !first.factory().getBeanDefinition(name).isAbstract())
                 .filter(name -> name.startsWith(ClusterBeans.NAME_PREFIX)
                         || first.isOfTest(name)
-                        || Memory.ofBeans(TestCode.of(first.testClass()))
-                                .isMockWithoutOriginal(first.factory().getSingleton(name)));
+                        || memory.isMockWithoutOriginal(first.factory().getSingleton(name)));
         return Stream.concat(first.namesOf(OF_SERVERS), ofTest).filter(name -> !processors.contains(name));
     }
 }

@@ -32,6 +32,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import okhttp3.mockwebserver.MockResponse;
 import okhttp3.mockwebserver.MockWebServer;
+import org.apache.hc.client5.http.async.methods.SimpleRequestBuilder;
+import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
+import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,6 +104,15 @@ class StubsTest {
     }
 
     @Test
+    void theTestsOwnAsynchronousCallsAreNoMoments() throws IOException {
+        assertThat(explore(OwnCallsTestCase.class, "lose-request at the middle (GET .*|POST /jdk/#)", Map.of()))
+                .isEmpty();
+        assertThat(summaryOf(OwnCallsTestCase.class).rows())
+                .extracting(Summary.Row::name)
+                .containsExactly("lose-request at the middle POST /jdk/#");
+    }
+
+    @Test
     void theSummaryNamesOtherTraffic() throws IOException {
         explore(OtherTrafficTestCase.class, "answer-503 at the middle POST /jdk/#", Map.of());
 
@@ -163,6 +175,27 @@ class StubsTest {
 
         @ExploreTest
         void test() throws IOException {
+            eachOrderIsChargedOnce(true);
+        }
+    }
+
+    static class OwnCallsTestCase extends WithJdkStub {
+        @ExploreTest
+        void test() throws Exception {
+            String url = "http://localhost:" + stub.getAddress().getPort();
+            reactor.netty.http.client.HttpClient.newConnection()
+                    .get()
+                    .uri(url + "/ready")
+                    .response()
+                    .block();
+            try (CloseableHttpAsyncClient apache = HttpAsyncClients.createDefault()) {
+                apache.start();
+                assertThat(apache.execute(
+                                        SimpleRequestBuilder.get(url + "/alive").build(), null)
+                                .get()
+                                .getCode())
+                        .isEqualTo(200);
+            }
             eachOrderIsChargedOnce(true);
         }
     }

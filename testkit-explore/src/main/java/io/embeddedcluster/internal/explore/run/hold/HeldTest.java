@@ -187,12 +187,15 @@ public final class HeldTest {
         byLine.merge(
                 wait.line(),
                 new Left(end, activity.progressCount(), activity.writeCount(), activity.faultCount()),
-                (earlier, now) -> earlier.faultCount() == now.faultCount()
-                                && earlier.end().compareTo(end) > 0
-                                && ((earlier.end() != End.RAN_OUT && hold.role() != Hold.Role.END_OF_ROUND)
-                                        || earlier.progressCount() == now.progressCount())
-                        ? earlier
-                        : now);
+                (earlier, now) -> outlasts(earlier, now) ? earlier : now);
+    }
+
+    /** After further work, a timeout says nothing any more. Nor does the rest of an earlier round. */
+    private boolean outlasts(Left earlier, Left now) {
+        boolean endsWithWork = earlier.end() == End.RAN_OUT || hold.role() == Hold.Role.END_OF_ROUND;
+        return earlier.faultCount() == now.faultCount()
+                && earlier.end().compareTo(now.end()) > 0
+                && (!endsWithWork || earlier.progressCount() == now.progressCount());
     }
 
     /** {@return the last wait of each line of the test method} */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -47,7 +48,10 @@ public final class TestWaits implements AutoCloseable {
     private final Optional<TestCode> code;
     private final List<String> clientPackages;
     private final Function<TestWait, Duration> listener;
-    private final BiConsumer<TestWait, String> inCalls;
+
+    /** Only a run that learns needs the waits inside the application. */
+    private final Optional<LastWait> learner;
+
     private final Runnable endOfPolls;
     private Runnable endOfCalls = () -> {};
     private final CoroutineTimeouts timeouts;
@@ -55,7 +59,7 @@ public final class TestWaits implements AutoCloseable {
 
     /** {@return a watch of the present thread, which only learns} */
     public static TestWaits learning(Moments moments, Optional<TestCode> code, LastWait last) {
-        return new TestWaits(moments, code, last::inTest, last::inCall);
+        return new TestWaits(moments, code, last::inTest, Optional.of(last));
     }
 
     /**
@@ -65,7 +69,7 @@ public final class TestWaits implements AutoCloseable {
      */
     public static TestWaits holding(
             Moments moments, Optional<TestCode> code, Hold hold, Function<TestWait, Duration> listener) {
-        TestWaits waits = new TestWaits(moments, code, listener, (_, _) -> {});
+        TestWaits waits = new TestWaits(moments, code, listener, Optional.empty());
         waits.agent
                 .filter(_ -> !hold.waitingMethod().isEmpty())
                 .ifPresent(agent -> waits.endOfCalls =
@@ -77,8 +81,8 @@ public final class TestWaits implements AutoCloseable {
             Moments moments,
             Optional<TestCode> code,
             Function<TestWait, Duration> listener,
-            BiConsumer<TestWait, String> inCalls) {
-        this.inCalls = inCalls;
+            Optional<LastWait> learner) {
+        this.learner = learner;
         this.code = code;
         this.clientPackages = moments.libraryPackages();
         this.listener = listener;
@@ -116,28 +120,33 @@ public final class TestWaits implements AutoCloseable {
             kindOf(stack, this::isOfTest)
                     .ifPresentOrElse(
                             kind -> show(stack, kind, beginNanos, hasTimedOut),
-                            () -> noteWaitInCall(stack, beginNanos));
+                            () -> learner.ifPresent(last -> noteWaitInCall(last, stack, beginNanos)));
         }
         SkippedTime.afterNextWait(test, this::afterWait);
     }
 
     /** A wait for the end of a thread only closes the application. */
-    private void noteWaitInCall(List<StackTraceElement> stack, long beginNanos) {
+    private void noteWaitInCall(LastWait last, List<StackTraceElement> stack, long beginNanos) {
         code.filter(known -> known.isOfMainSources(innermost(stack)))
                 .filter(_ ->
                         waitsInJdk(stack) && stack.stream().noneMatch(frame -> TestStack.isIn(ENDS_OF_THREADS, frame)))
                 .flatMap(known -> CallOfTest.in(List.of(test.getStackTrace()), known))
-                .ifPresent(
-                        call -> inCalls.accept(waitAt(stack, TestWait.Kind.SLEEP, beginNanos, false), call.method()));
+                .ifPresent(call -> last.inCall(waitAt(stack, TestWait.Kind.SLEEP, beginNanos, false), call.method()));
     }
 
     private void beforeCall(String place) {
-        if (Thread.currentThread().equals(test)) {
-            SkippedTime.afterNextWait(test, () -> {});
-            List<StackTraceElement> stack = stack();
+        withStackOfTest(stack -> {
             if (placeOf(stack).equals(place)) {
                 Duration unusedNeedsNoHiding = ask(stack, TestWait.Kind.SLEEP, System.nanoTime(), false);
             }
+        });
+    }
+
+    /** The waits of the task itself are no waits of the test. */
+    private void withStackOfTest(Consumer<List<StackTraceElement>> task) {
+        if (Thread.currentThread().equals(test)) {
+            SkippedTime.afterNextWait(test, () -> {});
+            task.accept(stack());
             SkippedTime.afterNextWait(test, this::afterWait);
         }
     }
@@ -155,14 +164,11 @@ public final class TestWaits implements AutoCloseable {
     }
 
     private void beforePoll() {
-        if (Thread.currentThread().equals(test)) {
-            SkippedTime.afterNextWait(test, () -> {});
-            List<StackTraceElement> stack = stack();
+        withStackOfTest(stack -> {
             if (!stack.isEmpty() && names(stack).noneMatch(code.orElseThrow()::isOfMainSources)) {
                 show(stack, TestWait.Kind.POLL, System.nanoTime(), false);
             }
-            SkippedTime.afterNextWait(test, this::afterWait);
-        }
+        });
     }
 
     private boolean isOfTest(String className) {

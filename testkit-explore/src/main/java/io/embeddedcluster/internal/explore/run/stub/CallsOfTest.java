@@ -23,9 +23,13 @@ import java.util.regex.Pattern;
  */
 final class CallsOfTest {
 
-    /** A blocking socket shows its caller at each write. The other methods get a request whose text has its method and its URL. */
+    /** A blocking socket shows its caller at each write. The other methods get a request whose text has its URL, and usually its method. */
     static final Set<String> METHODS = Set.of(
-            CallWatch.SOCKET_WRITE, "jdk.internal.net.http.HttpClientImpl.sendAsync", "okhttp3.OkHttpClient.newCall");
+            CallWatch.SOCKET_WRITE,
+            "jdk.internal.net.http.HttpClientImpl.sendAsync",
+            "okhttp3.OkHttpClient.newCall",
+            "org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient.execute",
+            "reactor.netty.http.client.HttpClientFinalizer.uri");
 
     private static final Pattern SOCKET = Pattern.compile("\\bport=(\\d+),localport=(\\d+)");
     private static final Pattern PORT_OF_URL = Pattern.compile("http://[^/\\s]*:(\\d{1,5})");
@@ -111,12 +115,17 @@ final class CallsOfTest {
 
     /** {@return whether a request to the stub at a port is the test's} Ask once for each request. */
     synchronized boolean take(int port, String peer, String method, String target) {
-        Pattern url = Pattern.compile(":" + port + Pattern.quote(target) + "[ ,}]");
+        Pattern url = Pattern.compile(":" + port + Pattern.quote(target) + "([ ,}]|$)");
         Optional<String> call = requests.stream()
-                .filter(request -> (request.endsWith(" " + method) || request.contains("method=" + method))
-                        && url.matcher(request).find())
+                .filter(request ->
+                        mayHaveMethod(request, method) && url.matcher(request).find())
                 .findFirst();
         call.ifPresent(requests::remove);
         return call.isPresent() || localPorts.contains(peer.substring(peer.lastIndexOf(':') + 1));
+    }
+
+    /** Reactor Netty shows only the URL. */
+    private static boolean mayHaveMethod(String request, String method) {
+        return !request.contains(" ") || List.of(request.split("[ ,={]")).contains(method);
     }
 }

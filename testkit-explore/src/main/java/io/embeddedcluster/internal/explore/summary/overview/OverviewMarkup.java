@@ -95,8 +95,8 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
 
     private String find(Summary summary, Summary.Row find) {
         String name = links.ofFind(summary, find)
-                .map(address -> html(new Link(find.name(), address)))
-                .orElse(escaped(find.name()));
+                .map(address -> html(new Link(find.words(), address)))
+                .orElse(escaped(find.words()));
         String harm = FindText.harm(find.failure());
         String cause = FindText.cause(find.failure())
                 .map(fact -> "<br><b>" + fact.label() + "</b> " + escaped(fact.text()))
