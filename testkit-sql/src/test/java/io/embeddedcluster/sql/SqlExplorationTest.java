@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -24,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -154,6 +156,36 @@ class SqlExplorationTest {
                 }
             }
             return false;
+        }
+    }
+
+    @Test
+    void missingRowIsShownInRealTimeBecauseTheClockOfTheDatabaseDoesNotJump() {
+        Map<String, String> onlyLostRequests =
+                Map.of("embeddedcluster.explore.except", ONLY_STATEMENTS + ",answer,deadlock,session,long,SELECT");
+
+        assertThat(summary(LosingTestCase.class, onlyLostRequests)).contains(" 1 with a bug");
+        assertThat(LosingTestCase.RUNS_IN_THIS_JVM).hasValue(1);
+    }
+
+    @EmbeddedCluster(brokers = 0, quorum = 1)
+    static class LosingTestCase {
+        private static final AtomicInteger RUNS_IN_THIS_JVM = new AtomicInteger();
+
+        @ExploreTest(seconds = 600)
+        void test(World world) {
+            RUNS_IN_THIS_JVM.incrementAndGet();
+            String url = Sql.postgres(world, "db", "create table orders (id int primary key)")
+                    .jdbcUrl();
+            CompletableFuture<Boolean> saved = new CompletableFuture<>();
+            Thread.ofPlatform().start(() -> {
+                try (Client client = new Client(url)) {
+                    client.run("insert into orders values (1)");
+                    saved.complete(true);
+                }
+            });
+
+            assertThat(saved).succeedsWithin(Duration.ofSeconds(11));
         }
     }
 

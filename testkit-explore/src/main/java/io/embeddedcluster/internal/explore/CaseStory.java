@@ -49,7 +49,7 @@ final class CaseStory {
         if (first.runReport().isEmpty()) {
             return withoutRecord(first, isSearchOver);
         }
-        search.controls().countIfWithoutFault(first);
+        search.controls().countFirstRun(first);
         if (isSearchOver && !first.hasPassed()) {
             return JudgedCase.of(Unjudged.NOT_TRIED, "");
         }

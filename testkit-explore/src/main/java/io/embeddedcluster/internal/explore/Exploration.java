@@ -64,7 +64,11 @@ public record Exploration(
         long beginNanos = System.nanoTime();
         Dispatcher runs = new Dispatcher(own, spec.seed(), spec.outside());
         try (ProgressLines lines = new ProgressLines(spec.test(), ProgressLines.interval(System.getenv()), progress)) {
-            return new Calibration(new Way.Jvms(runs, own, workers, spec.endsAtFirstFind()), spec.parallelism(), title)
+            return new Calibration(
+                            new Way.Jvms(runs, own, workers, spec.endsAtFirstFind()),
+                            spec.parallelism(),
+                            title,
+                            lines::tries)
                     .run()
                     .map(calibrated ->
                             explore(calibrated, runs, lines, () -> Duration.ofNanos(System.nanoTime() - beginNanos)));

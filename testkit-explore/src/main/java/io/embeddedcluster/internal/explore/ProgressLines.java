@@ -28,14 +28,14 @@ final class ProgressLines implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
+    private final long beginNanos = System.nanoTime();
+
     private volatile Supplier<String> line;
 
     /** Begins with the runs without faults. */
     ProgressLines(String test, Duration interval, Consumer<String> console) {
         this.test = Summary.withoutPackage(test);
-        long beginNanos = System.nanoTime();
-        line = () -> "Preparing " + this.test + ": runs without faults, for "
-                + Duration.ofNanos(System.nanoTime() - beginNanos).toSeconds() + " s so far";
+        line = preparing("");
         Future<?> unusedLines = printer.scheduleWithFixedDelay(
                 () -> console.accept(Shown.line(line.get())),
                 interval.toMillis(),
@@ -50,6 +50,16 @@ final class ProgressLines implements AutoCloseable {
                         .allMatch(value -> value.isEmpty() || value.equals("false"))
                 ? AT_CONSOLE
                 : IN_CI;
+    }
+
+    /** Says that the runs without faults try a way. */
+    void tries(String way) {
+        line = preparing(" " + way);
+    }
+
+    private Supplier<String> preparing(String way) {
+        return () -> "Preparing " + test + ": runs without faults" + way + ", for "
+                + Duration.ofNanos(System.nanoTime() - beginNanos).toSeconds() + " s so far";
     }
 
     /** Says that the exploration has its plan, and needs further runs without faults. */

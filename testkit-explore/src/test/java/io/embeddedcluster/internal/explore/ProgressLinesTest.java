@@ -17,6 +17,9 @@ class ProgressLinesTest {
         try (ProgressLines lines = new ProgressLines("shop.ShippingTest#ships", Duration.ofMillis(5), last::set)) {
             awaitLine("Preparing ShippingTest#ships: runs without faults, for \\d+ s so far");
 
+            lines.tries("in 2 workers, in real time");
+            awaitLine(
+                    "Preparing ShippingTest#ships: runs without faults in 2 workers, in real time, for \\d+ s so far");
             lines.rehearses(new ProgressLines.Counts(0, 96, new Tally(0, 0)));
             awaitLine("Exploring ShippingTest#ships: 0 of 96 cases, no bug, further runs without faults");
 

@@ -187,47 +187,28 @@ class WorkersTest {
 
     @Test
     @Tag("comparison")
-    void longWaitIsRepeatedInRealTimeOnlyIfWorkIsMissing() {
-        assertThat(invocations(run(DoubledWorkTestCase.class, TWO)))
-                .containsExactly("lose-answer at RPUSH of key parcels, call 1, in a worker");
+    void longWaitIsNotRepeatedInRealTimeIfAllClocksHaveJumped() {
         assertThat(invocations(run(LostWorkTestCase.class, TWO)))
-                .containsExactly("lose-request at RPUSH of key parcels, call 1, again");
+                .containsExactly("lose-request at RPUSH of key parcels, call 1, in a worker");
     }
 
+    /** Another thread packs one parcel, and the test waits longer for it than a short run lasts. */
     @EmbeddedRedis(cluster = false, config = "appendonly=yes")
-    abstract static class Packing {
-        /** Lets another thread pack one parcel, and waits longer for it than a short run lasts. */
-        static void packs(RedisCluster redis, int tries) {
-            new Thread(() -> pack(redis, tries)).start();
+    static class LostWorkTestCase {
+        @ExploreTest(except = {"LRANGE", "close", "late", "outage", "answer", "restart", "then"})
+        void test(RedisCluster redis) {
+            CompletableFuture<?> unusedPacking = CompletableFuture.runAsync(
+                    () -> {
+                        try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
+                            client.rpush("parcels", "coat");
+                        }
+                    },
+                    Thread.ofPlatform()::start);
             Awaitility.await().atMost(Duration.ofSeconds(11)).untilAsserted(() -> {
                 try (Jedis reader = new Jedis(HostAndPort.from(redis.addresses()))) {
                     assertThat(reader.lrange("parcels", 0, -1)).containsExactly("coat");
                 }
             });
-        }
-
-        private static void pack(RedisCluster redis, int tries) {
-            try (Jedis client = new Jedis(HostAndPort.from(redis.addresses()))) {
-                client.rpush("parcels", "coat");
-            } catch (JedisException failed) {
-                if (tries > 1) {
-                    pack(redis, tries - 1);
-                }
-            }
-        }
-    }
-
-    static class DoubledWorkTestCase extends Packing {
-        @ExploreTest(except = {"LRANGE", "close", "late", "outage", "request", "restart", "loading", "then"})
-        void test(RedisCluster redis) {
-            packs(redis, 2);
-        }
-    }
-
-    static class LostWorkTestCase extends Packing {
-        @ExploreTest(except = {"LRANGE", "close", "late", "outage", "answer", "restart", "then"})
-        void test(RedisCluster redis) {
-            packs(redis, 1);
         }
     }
 

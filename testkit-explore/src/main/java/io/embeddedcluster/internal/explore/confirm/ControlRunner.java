@@ -20,6 +20,11 @@ public final class ControlRunner {
     /** The calibration has had two such runs. */
     private Controls counts = new Controls(2, 0);
 
+    private int passedInARowCount;
+
+    /** The cases that have passed in a row, directly before the last failed case. */
+    private int passedCaseCount;
+
     private String firstFailure = "";
     private int perTurn = LEAST_PER_TURN;
 
@@ -27,15 +32,22 @@ public final class ControlRunner {
         this.runs = runs;
     }
 
+    /** A passed case also shows that the test does not fail by itself. But it says nothing about how often a flaky test does. */
     Controls counts() {
-        return counts;
+        return counts.failedCount() == 0 ? new Controls(counts.passedCount() + passedCaseCount, 0) : counts;
     }
 
-    /** Counts the first run of a case if it has failed although no fault has come. */
-    public void countIfWithoutFault(Outcome first) {
-        if (!first.hasPassed() && first.runReport().orElseThrow().evidence().faults() == Evidence.Faults.NONE_CAME) {
-            count(first);
+    /** Counts the first run of a case. A failed run ends a row of passed cases, because the test can have failed by itself. */
+    public void countFirstRun(Outcome first) {
+        if (first.hasPassed()) {
+            passedInARowCount++;
+            return;
         }
+        passedCaseCount = passedInARowCount;
+        passedInARowCount = 0;
+        first.runReport()
+                .filter(report -> report.evidence().faults() == Evidence.Faults.NONE_CAME)
+                .ifPresent(_ -> count(first));
     }
 
     /** {@return how many runs the last turn has had room for} */

@@ -34,11 +34,8 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
                 && !first.wasHeld()
                 && begun.way().canCauseFailure();
-        // Real time refutes the find of a held test only by doing missing work. Otherwise it would only use up the
-        // timeout of the test.
-        boolean waitsInVain = first.wasHeld() && !first.evidence().hasWorkLeft() && !SearchTime.isShort(first.time());
         boolean needsRealTime = (find.failsTest() || isQuickCheck)
-                && !waitsInVain
+                && !waitsInVain()
                 && !find.isTooLong()
                 && !find.isInSetUp()
                 && !stallsThread();
@@ -67,6 +64,16 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * A long run in real time waits for the timeout of the test. It can refute the find only if the clock of another process has stayed behind. If the
+     * testkit has held the test, this process must also do missing work.
+     */
+    private boolean waitsInVain() {
+        boolean canRefute = search.runs().haveMetOtherClock()
+                && (!first.wasHeld() || first.evidence().hasWorkLeft());
+        return begun.way().canCauseFailure() && !canRefute && !SearchTime.isShort(first.time());
     }
 
     /** A worker has the agent that stops a thread. */

@@ -30,6 +30,7 @@ public final class Dispatcher {
     private final NamedServers named;
     private final AtomicReference<@Nullable String> stop = new AtomicReference<>();
     private volatile boolean guardsStores;
+    private volatile boolean hasOtherClock;
     private long seed;
     private int count;
 
@@ -55,6 +56,11 @@ public final class Dispatcher {
         return seed;
     }
 
+    /** {@return whether a run that has skipped time has called another process} The clock of this process has not jumped. */
+    public boolean haveMetOtherClock() {
+        return hasOtherClock;
+    }
+
     /** From now on, no run begins after a run whose cleanup may have failed. The next setup would overwrite what the cleanup has not put back. */
     public void guardStores() {
         guardsStores = true;
@@ -76,6 +82,9 @@ public final class Dispatcher {
 
     /** A run that has lacked a server says nothing about the application, so it counts as a run that has not begun. */
     private Outcome checked(Run run, Outcome outcome) {
+        if (outcome.stores().hasOtherClock()) {
+            hasOtherClock = true;
+        }
         List<String> forbidden = outcome.stores().places(Kind.FORBIDDEN);
         if (!forbidden.isEmpty()) {
             stop("the run \"" + run.name() + "\" has tried to reach " + String.join(" and ", forbidden)

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
  * The foreign stores of one run.
  *
  * @param isWatched whether the agent has seen each socket and file of the run; otherwise there can be further stores
+ * @param hasOtherClock whether a worker that skips time has called another process, even a server that the testkit has started
  */
-public record SeenStores(Set<ForeignStore> all, boolean isWatched) implements Serializable {
+public record SeenStores(Set<ForeignStore> all, boolean isWatched, boolean hasOtherClock) implements Serializable {
 
     /** The stores of a run that the testkit has not watched. */
     public static final SeenStores UNKNOWN = new SeenStores(Set.of(), false);
@@ -21,11 +22,17 @@ public record SeenStores(Set<ForeignStore> all, boolean isWatched) implements Se
         all = Set.copyOf(all);
     }
 
+    /** Takes the stores of a run that has not skipped time. */
+    public SeenStores(Set<ForeignStore> all, boolean isWatched) {
+        this(all, isWatched, false);
+    }
+
     /** {@return the stores that one of two sources knows} */
     public SeenStores plus(SeenStores more) {
         return new SeenStores(
                 Stream.concat(all.stream(), more.all.stream()).collect(Collectors.toSet()),
-                isWatched || more.isWatched);
+                isWatched || more.isWatched,
+                hasOtherClock || more.hasOtherClock);
     }
 
     /** {@return the places of the stores of this kind, in their order} */

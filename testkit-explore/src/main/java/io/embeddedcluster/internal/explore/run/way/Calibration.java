@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ public final class Calibration {
     private final Dispatcher runs;
     private final int parallelism;
     private final String title;
+    private final Consumer<String> progress;
 
     /** Why the way is not the fastest way; empty if it is. */
     private String reason = "";
@@ -59,12 +61,14 @@ public final class Calibration {
      *
      * @param parallelism how many cases can run at the same time outside of workers
      * @param title of the page; empty for no page
+     * @param progress gets each way in words, before its first run
      */
-    public Calibration(Way.Jvms jvms, int parallelism, String title) {
+    public Calibration(Way.Jvms jvms, int parallelism, String title, Consumer<String> progress) {
         this.jvms = jvms;
         this.runs = jvms.runs();
         this.parallelism = parallelism;
         this.title = title;
+        this.progress = progress;
     }
 
     /**
@@ -98,6 +102,7 @@ public final class Calibration {
     private Outcome firstInOwnJvm() {
         BaselineRun run = hasRunInOwnJvm ? BaselineRun.second("") : BaselineRun.first();
         hasRunInOwnJvm = true;
+        progress.accept("in the JVM of the test");
         return alone(jvms.own(), run);
     }
 
@@ -114,6 +119,7 @@ public final class Calibration {
 
     private Optional<Calibrated> inWorkers(Workers workers, Timing timing) {
         Way widest = Way.inWorkers(jvms, timing);
+        progress.accept(widest.words());
         Runner runner = widest.runner();
         Attempt attempt = new Attempt(widest, alone(runner, BaselineRun.probe("")), () -> BaselineRun.probe(title));
         if (attempt.failsAsPair(workers.isCountGiven())) {

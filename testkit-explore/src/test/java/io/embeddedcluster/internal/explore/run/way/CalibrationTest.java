@@ -36,7 +36,8 @@ class CalibrationTest {
 
     private Optional<Calibration.Calibrated> calibrate(Optional<Workers> workers) {
         Runner own = new FakeRunner(OWN);
-        return new Calibration(new Way.Jvms(new Dispatcher(own, 1, NamedServers.NONE), own, workers, false), 1, "")
+        return new Calibration(
+                        new Way.Jvms(new Dispatcher(own, 1, NamedServers.NONE), own, workers, false), 1, "", _ -> {})
                 .run();
     }
 
