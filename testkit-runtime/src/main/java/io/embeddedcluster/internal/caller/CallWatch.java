@@ -6,7 +6,9 @@ import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
+import io.embeddedcluster.internal.moment.CallerSource;
 import io.embeddedcluster.internal.moment.CallingThreads;
+import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
@@ -47,6 +49,7 @@ public final class CallWatch implements AutoCloseable {
     private final Optional<LoadedAgent> agent;
     private final CallNotes notes = new CallNotes();
     private final CallLines lines = new CallLines();
+    private final CallingMethods methods = new CallingMethods();
     private final WritingThreads threads = new WritingThreads();
     private final Set<Thread> receivers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final Map<ClientCalls, Runnable> removals = new ConcurrentHashMap<>();
@@ -70,8 +73,8 @@ public final class CallWatch implements AutoCloseable {
         }
     }
 
-    private Runnable watchCalls(Set<String> methods, BiConsumer<String, List<Object>> listener) {
-        return agent.map(loaded -> loaded.watchCalls(methods, listener)).orElse(() -> {});
+    private Runnable watchCalls(Set<String> watched, BiConsumer<String, List<Object>> listener) {
+        return agent.map(loaded -> loaded.watchCalls(watched, listener)).orElse(() -> {});
     }
 
     boolean hasAgent() {
@@ -82,6 +85,7 @@ public final class CallWatch implements AutoCloseable {
         Optional<String> line = code.lineOfApplication(stack);
         notes.write(port, callerOf(stack));
         lines.write(port, line);
+        methods.write(port, code.methodsOfApplication(stack));
         threads.writes(port, stack, line.isPresent());
     }
 
@@ -90,6 +94,14 @@ public final class CallWatch implements AutoCloseable {
         boolean isOnThisThread = request.peer().isEmpty() && !request.api().equals(FaultType.START);
         Optional<String> ofThread = isOnThisThread ? code.lineOfApplication(stack()) : Optional.empty();
         return ofThread.map(CallLines::hasMade).or(() -> lines.of(request));
+    }
+
+    /** {@return as {@link CallerSource#methodsOf}} Only the moments of writes name their methods. */
+    List<String> methodsOf(Occurrence call) {
+        if (!call.role().isWrite()) {
+            return List.of();
+        }
+        return call.hasNode() ? methods.of(call) : code.methodsOfApplication(stack());
     }
 
     /** {@return as {@link CallLines#first}} */
@@ -121,11 +133,11 @@ public final class CallWatch implements AutoCloseable {
     void add(ClientCalls clients) {
         Map<String, Call> calls = clients.calls().stream().collect(Collectors.toMap(Call::method, call -> call));
 
-        Set<String> methods = new HashSet<>(calls.keySet());
-        methods.addAll(clients.receipts());
+        Set<String> watched = new HashSet<>(calls.keySet());
+        watched.addAll(clients.receipts());
         removals.computeIfAbsent(
                 clients,
-                first -> watchCalls(methods, (method, objects) -> {
+                first -> watchCalls(watched, (method, objects) -> {
                     Optional.ofNullable(calls.get(method))
                             .ifPresent(
                                     call -> note(call, objects, clients.polls().contains(method)));
@@ -157,7 +169,13 @@ public final class CallWatch implements AutoCloseable {
                 == 1) {
             notes.open(names, call.kind(), isPoll ? code.callerOf(stack, false) : callerOf(stack));
             lines.open(names, code.lineOfApplication(stack));
-            threads.calls(Stream.concat(names.stream(), subject(call, objects)).collect(Collectors.toSet()), stack);
+            Set<String> withSubject =
+                    Stream.concat(names.stream(), subject(call, objects)).collect(Collectors.toSet());
+            // A thread can stand still in its call, and other threads can overtake it meanwhile.
+            threads.calls(withSubject, stack);
+            if (call.kind() == Kind.SINGLE && !isPoll) {
+                methods.open(withSubject, code.methodsOfApplication(stack));
+            }
         }
     }
 

@@ -5,11 +5,13 @@ import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.moment.CallerSource;
 import io.embeddedcluster.internal.moment.CallingThreads;
 import io.embeddedcluster.internal.moment.Moments;
+import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.source.TestCode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
-/** Shows a plain test the threads behind the calls of its clients, so that a fault can stall one of them. Threading: any thread. */
+/** Shows a plain test the threads behind the calls of its clients, so that a fault can stall one of them, or aim at one method. Threading: any thread. */
 public final class PlainThreads implements CallerSource {
     private final CallWatch watch;
 
@@ -44,7 +46,7 @@ public final class PlainThreads implements CallerSource {
             return new SelfAttachment().agent();
         } catch (IOException refusal) {
             throw new IllegalStateException(
-                    "the testkit cannot stall the thread of a request, because " + refusal.getMessage()
+                    "the testkit cannot see the thread of a request, because " + refusal.getMessage()
                             + " (expected: a JVM that takes an agent; or this fault at an effect that the application adds just before the write)",
                     refusal);
         }
@@ -53,6 +55,11 @@ public final class PlainThreads implements CallerSource {
     @Override
     public void watch(ClusterParts member) {
         watch.add(member.traffic().clientCalls());
+    }
+
+    @Override
+    public List<String> methodsOf(Occurrence call) {
+        return watch.methodsOf(call);
     }
 
     @Override

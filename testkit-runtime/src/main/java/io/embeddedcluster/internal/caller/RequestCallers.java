@@ -14,12 +14,8 @@ import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.internal.source.TestCode;
 import io.embeddedcluster.internal.source.TestStack;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -35,15 +31,11 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     /** Each look stops the thread of the test for a moment. */
     private static final int MOST_LOOKS = 1_000;
 
-    /** Some requests get no answer. */
-    private static final int MOST_UNANSWERED = 10_000;
-
     private final Optional<CallWatch> watch;
     private final Set<String> sourcesOfTest;
     private final TestStack test = new TestStack();
 
-    private final IdentityHashMap<EdgeRequest, Caller> unanswered = new IdentityHashMap<>();
-    private final Map<String, Caller> lastByPeer = new HashMap<>();
+    private final Unanswered<Caller> unanswered = new Unanswered<>();
     private final Set<String> clientsOfTest = new HashSet<>();
     private final Set<String> sendingApis = new HashSet<>();
 
@@ -92,6 +84,11 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     }
 
     @Override
+    public List<String> methodsOf(Occurrence call) {
+        return watch.map(known -> known.methodsOf(call)).orElse(List.of());
+    }
+
+    @Override
     public Optional<CallingThreads> threads() {
         return watch.filter(CallWatch::hasAgent).map(CallWatch::threads);
     }
@@ -111,17 +108,11 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
         }
         doesTestWork = doesTestWork || (call.isReceipt() && !hasMainSources() && isTestInConsumer(call));
         if (call.side() == FaultType.Side.AFTER && call.role() != RequestRole.DELIVERS) {
-            return Objects.requireNonNullElse(
-                    unanswered.remove(request),
-                    lastByPeer.getOrDefault(request.peer() + request.api(), Caller.UNKNOWN));
+            return unanswered.take(request).orElse(Caller.UNKNOWN);
         }
         Optional<Caller> noted = watch.flatMap(known -> known.notes().take(request));
         Caller caller = call.instance().isPresent() ? Caller.APPLICATION : decide(call, noted);
-        if (unanswered.size() == MOST_UNANSWERED) {
-            unanswered.clear();
-        }
         unanswered.put(request, caller);
-        lastByPeer.put(request.peer() + request.api(), caller);
         return caller;
     }
 

@@ -28,7 +28,7 @@ public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> po
      *
      * @param api of the request; empty if a getter reads it
      * @param getters read the names of the request from the object or its arguments; without getters, the first {@code textCount} texts are the names
-     * @param pathToSubject getters, one after the other, that lead to a subject which the names lack; only a stalled thread needs it
+     * @param pathToSubject getters, one after the other, that lead to a subject which the names lack
      */
     public record Call(
             String method, String api, Kind kind, List<String> getters, int textCount, List<String> pathToSubject)

@@ -74,6 +74,21 @@ public record EdgeRequest(
                 api, peer, clientId, session, subjects, isFromNode, member, isInVain, isUnprepared, steps);
     }
 
+    /** {@return this request with only one subject} */
+    public EdgeRequest about(RequestSubject subject) {
+        return new EdgeRequest(
+                api,
+                peer,
+                clientId,
+                session,
+                new TreeSet<>(List.of(subject)),
+                isFromNode,
+                member,
+                isInVain,
+                isUnprepared,
+                stepCount);
+    }
+
     /** {@return this request with a response that is empty} */
     public EdgeRequest inVain() {
         return new EdgeRequest(api, peer, clientId, session, subjects, isFromNode, member, true);

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.source.Caller;
 import io.embeddedcluster.world.Instance;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +33,10 @@ final class AimedCalls {
         api = aimed.split(" ", 2)[0];
         kind = KIND_OF_SUBJECT.matcher(aimed).results().findFirst().map(found -> found.group(1));
         // Most calls do not show the id of their client.
-        moment = aimed.replaceFirst(" by client .*", kind.isPresent() ? Occurrence.ANY_CLIENT : "");
+        String ofAnyClient = aimed.replaceFirst(" by client .*", kind.isPresent() ? Occurrence.ANY_CLIENT : "");
+        moment = MomentNames.methodOf(aimed)
+                .map(method -> MomentNames.inMethod(MomentNames.withoutMethod(ofAnyClient), method))
+                .orElse(ofAnyClient);
     }
 
     /** {@return a call with these names as an occurrence without a node, if it leads to the moment} */
@@ -51,6 +55,7 @@ final class AimedCalls {
                         RequestRole.WRITES,
                         FaultType.Side.BEFORE,
                         instance))
+                .map(call -> call.by(Caller.UNKNOWN, moments.callers().methodsOf(call)))
                 .filter(call -> call.isOf(moment))
                 .findFirst();
     }

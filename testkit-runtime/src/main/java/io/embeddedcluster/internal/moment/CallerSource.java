@@ -4,9 +4,10 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.source.CallLine;
 import io.embeddedcluster.internal.source.Caller;
+import java.util.List;
 import java.util.Optional;
 
-/** Says whose call a request is. An exploration has such a source, and a plain test while it stalls a thread. Threading: any thread. */
+/** Says whose call a request is. An exploration has such a source, and a plain test while a fault needs the agent. Threading: any thread. */
 public interface CallerSource {
     /** The source of a plain test, which knows nothing. */
     CallerSource NONE = new CallerSource() {};
@@ -17,6 +18,11 @@ public interface CallerSource {
     /** {@return the caller} Ask once for each side of a request. */
     default Caller of(Occurrence call) {
         return Caller.UNKNOWN;
+    }
+
+    /** {@return the {@link Occurrence#methods}} Ask once for each side of a request. Without a node, the calling thread must ask. */
+    default List<String> methodsOf(Occurrence call) {
+        return List.of();
     }
 
     /** {@return the line of the application that is nearest to a request} */

@@ -50,7 +50,9 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }
-        Runnable endOfThreads = StalledThread.lacksThreads(aim, moments) ? threads.get() : () -> {};
+        boolean needsAgent =
+                StalledThread.needsAgent(aim) || MomentNames.methodOf(moment).isPresent();
+        Runnable endOfThreads = needsAgent && moments.callers().threads().isEmpty() ? threads.get() : () -> {};
         SeenMoments seen = new SeenMoments(aim);
         Runnable removal = moments.listen(seen);
         // Such a fault fails no test, because a correction can remove its target, such as the lifetime of a key.

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.text.Shown;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Writes keys and client ids so that they can stand in Java code and in a command line. */
@@ -17,6 +18,8 @@ public final class MomentNames {
     static final String SHORT_NUMBER = "\\d{1,7}";
 
     static final String BY_CLIENT = " by client ";
+    private static final String IN = " in ";
+    private static final Pattern METHOD = Pattern.compile(IN + "(\\p{javaJavaIdentifierPart}+\\.[^ .]+)$");
     private static final String BYTES = "[bytes]";
     private static final String CUT = "[...]";
     private static final int MOST_CHARS = 80;
@@ -48,6 +51,21 @@ public final class MomentNames {
         return client < 0
                 ? text
                 : text.substring(0, client) + text.substring(client).replaceAll("\\d+", "#");
+    }
+
+    /** {@return the name of the calls of a moment that one method of the application makes} */
+    public static String inMethod(String moment, String method) {
+        return moment + IN + method;
+    }
+
+    /** {@return the method at the end of a text, as {@link #inMethod} has added it} */
+    public static Optional<String> methodOf(String text) {
+        return METHOD.matcher(text).results().findFirst().map(found -> found.group(1));
+    }
+
+    /** {@return a text that stands for the calls of all methods} */
+    public static String withoutMethod(String text) {
+        return METHOD.matcher(text).replaceFirst("");
     }
 
     private static String quotable(String name) {

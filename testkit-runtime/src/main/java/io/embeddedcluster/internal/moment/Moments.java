@@ -314,7 +314,7 @@ public final class Moments implements AutoCloseable {
                         : Optional.empty();
             }
             Occurrence call = occurrence(request, role, side);
-            Occurrence occurrence = call.by(callers.of(call));
+            Occurrence occurrence = call.by(callers.of(call), callers.methodsOf(call));
             if (request.isInVain()) {
                 listeners.forEach(listener -> listener.inVain(occurrence));
             }

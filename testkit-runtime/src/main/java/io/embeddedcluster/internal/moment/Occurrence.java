@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param member the cluster or link of the node; for an effect, the first cluster
  * @param node empty for an effect, and for a call that no server has seen yet
  * @param request for an effect, its subject is the list
+ * @param methods of the application that make the request, innermost first, as in {@code Worker.book}; empty if they are unknown
  */
 public record Occurrence(
         ClusterParts member,
@@ -32,7 +33,8 @@ public record Occurrence(
         RequestRole role,
         FaultType.Side side,
         Optional<Instance> instance,
-        Caller caller) {
+        Caller caller,
+        List<String> methods) {
 
     private static final int MOST_SUBJECTS = 8;
     private static final Set<String> KINDS_OF_DATA = Set.of("key", "znode", "lock");
@@ -46,11 +48,20 @@ public record Occurrence(
             RequestRole role,
             FaultType.Side side,
             Optional<Instance> instance) {
-        this(member, node, request, role, side, instance, Caller.UNKNOWN);
+        this(member, node, request, role, side, instance, Caller.UNKNOWN, List.of());
     }
 
-    Occurrence by(Caller known) {
-        return new Occurrence(member, node, request, role, side, instance, known);
+    Occurrence by(Caller known, List<String> knownMethods) {
+        return new Occurrence(member, node, request, role, side, instance, known, knownMethods);
+    }
+
+    /** {@return one occurrence for each of the {@link #subjects}, or this occurrence if it has none} */
+    public Stream<Occurrence> eachSubject() {
+        return subjects().size() < 2
+                ? Stream.of(this)
+                : subjects().stream()
+                        .map(subject -> new Occurrence(
+                                member, node, request.about(subject), role, side, instance, caller, methods));
     }
 
     /** {@return the id of the client, or else its connection} */
@@ -191,11 +202,18 @@ public record Occurrence(
     /** {@return whether a moment with this name stands for this occurrence} */
     public boolean isOf(String moment) {
         return moment.startsWith(request.api())
-                && (hasWideName(moment)
-                        || subjects().stream()
-                                .anyMatch(subject -> Stream.of(name(subject), nameForAnyClient(subject))
-                                        .anyMatch(name ->
-                                                isName(moment, name) || isName(moment, withNumbers(name, subject)))));
+                && (hasName(moment)
+                        || (MomentNames.methodOf(moment)
+                                        .filter(methods::contains)
+                                        .isPresent()
+                                && hasName(MomentNames.withoutMethod(moment))));
+    }
+
+    private boolean hasName(String moment) {
+        return hasWideName(moment)
+                || subjects().stream()
+                        .anyMatch(subject -> Stream.of(name(subject), nameForAnyClient(subject))
+                                .anyMatch(name -> isName(moment, name) || isName(moment, withNumbers(name, subject))));
     }
 
     private static boolean isName(String moment, String name) {

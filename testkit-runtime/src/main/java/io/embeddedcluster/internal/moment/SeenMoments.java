@@ -36,7 +36,12 @@ final class SeenMoments implements Moments.Listener {
                         .map(occurrence::name)
                         .distinct()
                         .toList();
-        for (String name : names) {
+        // If the aim names a method, the user needs the methods that have come instead.
+        Optional<String> method = MomentNames.methodOf(aim.moment())
+                .flatMap(_ -> occurrence.methods().stream().findFirst());
+        for (String ofAllMethods : names) {
+            String name = method.map(known -> MomentNames.inMethod(ofAllMethods, known))
+                    .orElse(ofAllMethods);
             if (countsByName.size() < MOST_NAMES || countsByName.containsKey(name)) {
                 countsByName
                         .computeIfAbsent(name, first -> new EnumMap<>(FaultType.Side.class))

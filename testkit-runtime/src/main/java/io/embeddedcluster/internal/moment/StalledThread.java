@@ -61,11 +61,9 @@ final class StalledThread {
         }
     }
 
-    /** {@return whether a fault must stop the thread of a request, and the world does not know its threads} */
-    static boolean lacksThreads(ArmedFault.Aim aim, Moments moments) {
-        return aim.fault().equals(NAME)
-                && !aim.moment().startsWith(FaultType.EFFECT)
-                && moments.callers().threads().isEmpty();
+    /** {@return whether a fault must stop the thread of a request} */
+    static boolean needsAgent(ArmedFault.Aim aim) {
+        return aim.fault().equals(NAME) && !aim.moment().startsWith(FaultType.EFFECT);
     }
 
     /** {@return whether an occurrence counts for the fault} A write that has counted at its call must not count again at its server. */

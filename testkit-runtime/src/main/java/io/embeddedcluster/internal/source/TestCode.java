@@ -26,6 +26,11 @@ public final class TestCode {
 
     private static final String SEND_ASYNC = "jdk.internal.net.http.HttpClientFacade.sendAsync";
 
+    private static final Pattern LAMBDA = Pattern.compile("^lambda\\$|\\$.*");
+
+    /** A helper of a helper can make the request. */
+    private static final int MOST_METHODS = 3;
+
     private static final ClassValue<TestCode> OF_CLASS = new ClassValue<>() {
         @Override
         protected TestCode computeValue(Class<?> test) {
@@ -170,9 +175,24 @@ public final class TestCode {
                 .filter(frame -> originOf(frame.getClassName()) != Origin.LIBRARY)
                 .findFirst()
                 .filter(frame -> frame.getLineNumber() > 0 && callerOf(stack, false) != Caller.TEST)
-                .map(frame -> frame.getClassName()
-                                .substring(frame.getClassName().lastIndexOf('.') + 1) + "." + frame.getMethodName()
-                        + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")");
+                .map(frame -> simpleClassOf(frame) + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
+                        + frame.getLineNumber() + ")");
+    }
+
+    /** {@return the innermost methods of the application, as in {@code Shipping.ship}} A lambda belongs to its method. */
+    public List<String> methodsOfApplication(List<StackTraceElement> stack) {
+        return stack.stream()
+                .filter(frame -> originOf(frame.getClassName()) != Origin.LIBRARY && frame.getLineNumber() > 0)
+                .takeWhile(frame -> !isOfTest(frame.getClassName()))
+                .map(frame -> simpleClassOf(frame) + "."
+                        + LAMBDA.matcher(frame.getMethodName()).replaceAll(""))
+                .distinct()
+                .limit(MOST_METHODS)
+                .toList();
+    }
+
+    private static String simpleClassOf(StackTraceElement frame) {
+        return frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
     }
 
     /** {@return whether the test itself calls a library with a frame of this kind} */

@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.explore.run.Runner;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
 import io.embeddedcluster.internal.explore.summary.Summary;
+import io.embeddedcluster.internal.moment.MomentNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,9 +45,8 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         if (first.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.HITS_CONTEXT))) {
             runner.watchCalls(); // A kill of the context must spare the messages that the test is sending.
         }
-        if (!search.baselines().calls().isEmpty()
-                && first.evidence().differences().stream().anyMatch(Difference.Decisive.class::isInstance)) {
-            runner.watchCalls(); // Only the agent sees the answers to the test.
+        if (needsAgent()) {
+            runner.watchCalls();
             runner = runner.seesCalls() ? runner : begun.way().runner();
         }
         int tries = TRIES * confirmation.repeats().size() / confirmation.failureCount();
@@ -74,6 +74,13 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         boolean canRefute = search.runs().haveMetOtherClock()
                 && (!first.wasHeld() || first.evidence().hasWorkLeft());
         return begun.way().canCauseFailure() && !canRefute && !SearchTime.isShort(first.time());
+    }
+
+    /** Only the agent sees the answers to the test, and the method behind a request. */
+    private boolean needsAgent() {
+        boolean needsAnswers = !search.baselines().calls().isEmpty()
+                && first.evidence().differences().stream().anyMatch(Difference.Decisive.class::isInstance);
+        return needsAnswers || MomentNames.methodOf(begun.planned().moment()).isPresent();
     }
 
     /** A worker has the agent that stops a thread. */

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.explore.record.TestCalls;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
+import io.embeddedcluster.internal.moment.MomentNames;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.Progress;
 import java.io.Serializable;
@@ -73,7 +74,7 @@ public record Baselines(Baseline first, Baseline second, Hold hold, List<TestCal
     public BiPredicate<String, Occurrence> usualMoments() {
         List<MomentCounts.Moment> shared = moments();
         return (name, occurrence) -> both().anyMatch(run -> run.counts().has(name))
-                || shared.stream().anyMatch(moment -> occurrence.hasWideName(moment.name()));
+                || shared.stream().anyMatch(moment -> occurrence.hasWideName(MomentNames.withoutMethod(moment.name())));
     }
 
     /** {@return what both runs have observed} */

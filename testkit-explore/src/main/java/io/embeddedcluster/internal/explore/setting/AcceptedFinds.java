@@ -90,8 +90,13 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
             return matches(withFault().replaceFirst(" then \\S+ at ", " at "), name(test, first));
         }
 
-        /** The line of an earlier release can have a secret that the name has lost. */
+        /** A line without a method accepts the calls of each method. */
         private static boolean matches(String withStars, String name) {
+            return matchesWhole(withStars, name) || matchesWhole(withStars, MomentNames.withoutMethod(name));
+        }
+
+        /** The line of an earlier release can have a secret that the name has lost. */
+        private static boolean matchesWhole(String withStars, String name) {
             return Wildcards.matches(name, withStars)
                     || Wildcards.matches(MomentNames.withMaskedClient(name), withStars)
                     || Stream.of(withStars, Secrets.hide(withStars))
@@ -159,6 +164,6 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
                 + BECAUSE
                 + PLACEHOLDER
                 + "\n*: " + kind.word() + " at "
-                + Shown.line(planned.moment()) + BECAUSE + PLACEHOLDER;
+                + Shown.line(MomentNames.withoutMethod(planned.moment())) + BECAUSE + PLACEHOLDER;
     }
 }

@@ -11,12 +11,9 @@ import io.embeddedcluster.internal.explore.record.OwnCalls;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
-import io.embeddedcluster.internal.moment.SeenCall;
 import io.embeddedcluster.internal.source.TestStack;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,41 +34,6 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     /** Further names are left out. Their occurrences still count for the names without a subject. */
     private static final int MOST_NAMES = 2_000;
 
-    private static final class Tally {
-        private final Occurrence first;
-        private final Map<String, Tally> withNumbers = new LinkedHashMap<>();
-        private final Map<FaultType.Side, Integer> counts = new EnumMap<>(FaultType.Side.class);
-
-        /** By the number of the call. */
-        private final Map<FaultType.Side, Map<Integer, SeenCall>> maybeOfTest = new EnumMap<>(FaultType.Side.class);
-
-        Tally(Occurrence first) {
-            this.first = first;
-        }
-
-        MomentCounts.Moment moment(
-                String name, List<MomentCounts.Option> options, OwnCalls own, Set<Integer> unusualCalls) {
-            Map<FaultType.Side, Set<Integer>> inputCalls = new EnumMap<>(FaultType.Side.class);
-            maybeOfTest.forEach((side, all) -> inputCalls.put(
-                    side,
-                    all.entrySet().stream()
-                            .filter(call -> own.have(call.getValue()))
-                            .map(Map.Entry::getKey)
-                            .collect(Collectors.toSet())));
-            return new MomentCounts.Moment(
-                    name,
-                    first.request().api(),
-                    first.role(),
-                    new EnumMap<>(counts),
-                    options,
-                    inputCalls,
-                    unusualCalls);
-        }
-    }
-
-    /** @param ofTest the occurrence as plain data, if it may be a call of the test */
-    private record Call(Occurrence occurrence, Optional<SeenCall> ofTest) {}
-
     /** An occurrence after the end of the test method. */
     private record Late(Occurrence occurrence, long nanos) {}
 
@@ -79,10 +42,10 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final List<Late> late = new ArrayList<>();
     private final WrongAddresses wrongAddresses;
     private final StallableSteps stalls;
-    private final Map<String, Tally> bySubject = new LinkedHashMap<>();
-    private final Map<String, Tally> ofAnyClient = new LinkedHashMap<>();
-    private final Map<String, Tally> wide = new LinkedHashMap<>();
-    private final Map<String, Tally> widest = new LinkedHashMap<>();
+    private final Map<String, MomentTally> bySubject = new LinkedHashMap<>();
+    private final Map<String, MomentTally> ofAnyClient = new LinkedHashMap<>();
+    private final Map<String, MomentTally> wide = new LinkedHashMap<>();
+    private final Map<String, MomentTally> widest = new LinkedHashMap<>();
 
     private final Set<String> startsOfTest = new HashSet<>();
     private final Readers readers = new Readers();
@@ -92,6 +55,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private Runnable removal = () -> {};
     private boolean hasTestEnded;
     private long stepCount;
+    private long countedCount;
 
     private MomentCounter(Moments moments, RequestCallers callers) {
         this.callers = callers;
@@ -151,8 +115,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private void countAllNames(Occurrence occurrence) {
-        Call call = new Call(
+        MomentTally.Call call = new MomentTally.Call(
                 occurrence,
+                ++countedCount,
                 Optional.of(occurrence).filter(any -> any.caller().mayBeTest()).map(Occurrence::seen));
         countEachSubject(bySubject, occurrence::name, call);
         countEachSubject(ofAnyClient, occurrence::nameForAnyClient, call);
@@ -167,30 +132,25 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     }
 
     private static void countEachSubject(
-            Map<String, Tally> tallies, Function<RequestSubject, String> naming, Call call) {
+            Map<String, MomentTally> tallies, Function<RequestSubject, String> naming, MomentTally.Call call) {
         call.occurrence().subjects().stream()
                 .collect(Collectors.groupingBy(naming, LinkedHashMap::new, Collectors.toList()))
                 .forEach((name, subjects) -> {
                     count(tallies, name, call);
-                    Tally tally = tallies.get(name);
+                    MomentTally tally = tallies.get(name);
                     if (tally != null && name.contains("#")) {
                         subjects.stream()
                                 .map(subject -> call.occurrence().withNumbers(name, subject))
                                 .distinct()
-                                .forEach(exact -> count(tally.withNumbers, exact, call));
+                                .forEach(exact -> count(tally.withNumbers(), exact, call));
                     }
                 });
     }
 
-    private static void count(Map<String, Tally> tallies, String name, Call call) {
+    private static void count(Map<String, MomentTally> tallies, String name, MomentTally.Call call) {
         if (tallies.size() < MOST_NAMES || tallies.containsKey(name)) {
-            FaultType.Side side = call.occurrence().side();
-            Tally tally = tallies.computeIfAbsent(name, first -> new Tally(call.occurrence()));
-            int number = tally.counts.merge(side, 1, Integer::sum);
-            call.ofTest()
-                    .ifPresent(seen -> tally.maybeOfTest
-                            .computeIfAbsent(side, first -> new HashMap<>())
-                            .put(number, seen));
+            tallies.computeIfAbsent(name, _ -> new MomentTally(call.occurrence()))
+                    .add(call);
         }
     }
 
@@ -234,13 +194,13 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private synchronized MomentCounts counts(
             Function<Occurrence, List<MomentCounts.Option>> options, List<ClientCalls> clients) {
         boolean hasInstances = wide.values().stream()
-                .anyMatch(tally -> tally.first.instance().isPresent()
-                        && !tally.first.request().api().equals(FaultType.START));
+                .anyMatch(tally -> tally.first().instance().isPresent()
+                        && !tally.first().request().api().equals(FaultType.START));
         OwnCalls own = readers.ownCalls();
         Set<String> sendersOfInput = wide.values().stream()
-                .filter(tally -> tally.first.role() == RequestRole.SENDS
+                .filter(tally -> tally.first().role() == RequestRole.SENDS
                         && tally.moment("", List.of(), own, Set.of()).isInput())
-                .map(tally -> tally.first.request().clientId())
+                .map(tally -> tally.first().request().clientId())
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toSet());
         Predicate<Occurrence> isOfApplication = first -> (first.instance().isPresent() == hasInstances
@@ -248,29 +208,30 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 && (hasInstances || !readers.haveClientOf(first))
                 && !startsOfTest.contains(first.wideName())
                 && (first.isWork() || !sendersOfInput.contains(first.request().clientId()));
-        Function<Map<String, Tally>, Map<String, MomentCounts.Count>> copy = tallies -> {
+        BiFunction<String, MomentTally, MomentCounts.Moment> moment = (name, tally) -> tally.moment(
+                name,
+                options.apply(tally.first()).stream()
+                        .filter(fault -> stalls.allow(fault, tally.first(), name))
+                        .toList(),
+                own,
+                tally.mostCalls() > 2 ? successors.unusualCalls(name) : Set.of());
+        Function<Map<String, MomentTally>, Map<String, MomentCounts.Count>> copy = tallies -> {
             Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
             tallies.forEach((name, tally) -> counts.put(
                     name,
                     count(
-                            tally.moment(
-                                    name,
-                                    options.apply(tally.first).stream()
-                                            .filter(fault -> stalls.allow(fault, tally.first))
-                                            .toList(),
-                                    own,
-                                    Collections.max(tally.counts.values()) > 2
-                                            ? successors.unusualCalls(name)
-                                            : Set.of()),
-                            tally.first,
-                            isOfApplication.test(tally.first))));
+                            moment.apply(name, tally),
+                            MethodsOfMoment.of(name, tally, moment),
+                            tally.first(),
+                            isOfApplication.test(tally.first()))));
             return counts;
         };
         Map<String, Map<String, MomentCounts.Count>> withNumbers = new HashMap<>();
         Stream.of(bySubject, ofAnyClient)
                 .flatMap(tallies -> tallies.entrySet().stream())
-                .filter(tally -> tally.getValue().withNumbers.size() <= MomentCounts.MOST_SUBJECTS)
-                .forEach(tally -> withNumbers.put(tally.getKey(), copy.apply(tally.getValue().withNumbers)));
+                .filter(tally -> tally.getValue().withNumbers().size() <= MomentCounts.MOST_SUBJECTS)
+                .forEach(tally -> withNumbers.put(
+                        tally.getKey(), copy.apply(tally.getValue().withNumbers())));
         return new MomentCounts(
                 copy.apply(bySubject),
                 copy.apply(ofAnyClient),
@@ -285,9 +246,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 clients);
     }
 
-    private MomentCounts.Count count(MomentCounts.Moment moment, Occurrence first, boolean isOfApplication) {
+    private MomentCounts.Count count(
+            MomentCounts.Moment moment, MethodsOfMoment methods, Occurrence first, boolean isOfApplication) {
         return new MomentCounts.Count(
                 moment,
+                methods,
                 first.wideName(),
                 first.widestName(),
                 first.subjects().stream().map(first::nameForAnyClient).toList(),

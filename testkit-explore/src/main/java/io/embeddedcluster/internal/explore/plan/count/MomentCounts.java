@@ -12,14 +12,16 @@ import io.embeddedcluster.internal.moment.MomentNames;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.io.Serializable;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -92,6 +94,7 @@ public record MomentCounts(
      * @param faultTypes what can happen at the moment
      * @param inputCalls for each side, the numbers of the test's {@link OwnCalls}
      * @param unusualCalls the numbers of the calls after which the client has gone on in another way than usually
+     * @param fingerprint equal for two moments that stand for the same occurrences, as the keys of one script do
      */
     public record Moment(
             String name,
@@ -100,8 +103,14 @@ public record MomentCounts(
             Map<FaultType.Side, Integer> counts,
             List<Option> faultTypes,
             Map<FaultType.Side, Set<Integer>> inputCalls,
-            Set<Integer> unusualCalls)
+            Set<Integer> unusualCalls,
+            long fingerprint)
             implements Serializable {
+
+        /** {@return a fingerprint that also stands for one more number} */
+        static long mix(long fingerprint, long number) {
+            return new SplittableRandom(fingerprint).nextLong() + number;
+        }
 
         /** {@return the numbers of the calls on one side, from 1} */
         public List<Integer> calls(FaultType.Side side) {
@@ -119,7 +128,14 @@ public record MomentCounts(
         /** {@return this moment with only some of its faults} */
         public Moment only(Predicate<Option> some) {
             return new Moment(
-                    name, api, role, counts, faultTypes.stream().filter(some).toList(), inputCalls, unusualCalls);
+                    name,
+                    api,
+                    role,
+                    counts,
+                    faultTypes.stream().filter(some).toList(),
+                    inputCalls,
+                    unusualCalls,
+                    fingerprint);
         }
 
         /** {@return whether all occurrences are input of the test} */
@@ -138,6 +154,7 @@ public record MomentCounts(
      */
     public record Count(
             Moment moment,
+            MethodsOfMoment methods,
             String wideName,
             String widestName,
             List<String> namesForAnyClient,
@@ -165,7 +182,19 @@ public record MomentCounts(
                 .filter(count -> count.moment().role().isWork() || other.hasOfApplication(count.widestName()))
                 .flatMap(count -> shared(count, other))
                 .forEach(moment -> shared.put(moment.name(), moment));
-        return List.copyOf(shared.values());
+        return withoutEqualMoments(shared.values());
+    }
+
+    /** One request is one moment, however many subjects it has. A thread can stand still only at the subject that its call shows. */
+    private static List<Moment> withoutEqualMoments(Collection<Moment> moments) {
+        return List.copyOf(moments.stream()
+                .collect(Collectors.toMap(
+                        Moment::fingerprint,
+                        moment -> moment,
+                        (first, next) ->
+                                next.faultTypes().size() > first.faultTypes().size() ? next : first,
+                        LinkedHashMap::new))
+                .values());
     }
 
     private boolean hasOfApplication(String widestName) {
@@ -205,7 +234,7 @@ public record MomentCounts(
             return withoutReadings(exactNames, MomentCounts::bySubject, other);
         }
         if (other.wide.containsKey(name)) {
-            return Stream.of(least(ofAnySubject, other.wide))
+            return ofBoth(ofAnySubject, other.wide)
                     .filter(any -> exact.isEmpty() || !exact.stream().allMatch(Count::isReadingOfTest));
         }
         List<String> withoutClient = exact.stream()
@@ -214,7 +243,8 @@ public record MomentCounts(
                 .toList();
         return areShared(withoutClient, other.ofAnyClient)
                 ? withoutReadings(withoutClient, MomentCounts::ofAnyClient, other)
-                : Stream.ofNullable(widest.get(ofAnySubject.widestName())).map(count -> least(count, other.widest));
+                : Stream.ofNullable(widest.get(ofAnySubject.widestName()))
+                        .flatMap(count -> ofBoth(count, other.widest));
     }
 
     private static boolean areShared(List<String> names, Map<String, Count> others) {
@@ -235,19 +265,30 @@ public record MomentCounts(
                             ? exact.values().stream()
                             : Stream.ofNullable(level.apply(this).get(name)))
                     .filter(count -> !count.isReadingOfTest())
-                    .map(count -> least(count, areSteady ? ofOther : level.apply(other)));
+                    .flatMap(count -> ofBoth(count, areSteady ? ofOther : level.apply(other)));
         });
     }
 
+    /** {@return one moment for each method of the application, if several methods make the requests in both runs} */
+    private static Stream<Moment> ofBoth(Count own, Map<String, Count> others) {
+        Count other = others.getOrDefault(own.moment().name(), own);
+        List<String> methods = own.methods().sharedWith(other.methods());
+        boolean needsWhole = methods.isEmpty()
+                || (own.methods().lackCalls() && other.methods().lackCalls());
+        return Stream.concat(
+                methods.stream()
+                        .map(method -> least(
+                                own.methods().momentOf(method), other.methods().momentOf(method))),
+                Stream.of(least(own.moment(), other.moment())).filter(_ -> needsWhole));
+    }
+
     /** {@return the moment with the smaller counts of both runs} */
-    private static Moment least(Count own, Map<String, Count> others) {
-        Moment moment = own.moment();
+    private static Moment least(Moment moment, Moment other) {
         Map<FaultType.Side, Integer> counts = new EnumMap<>(moment.counts());
         // If the test and the application share a moment, a smaller count could cut off all calls of the application.
-        Optional.ofNullable(others.get(moment.name()))
-                .filter(other -> moment.inputCalls().values().stream().allMatch(Set::isEmpty) || moment.isInput())
-                .ifPresent(other -> counts.replaceAll(
-                        (side, count) -> Math.min(count, other.moment().counts().getOrDefault(side, count))));
+        if (moment.inputCalls().values().stream().allMatch(Set::isEmpty) || moment.isInput()) {
+            counts.replaceAll((side, count) -> Math.min(count, other.counts().getOrDefault(side, count)));
+        }
         return new Moment(
                 moment.name(),
                 moment.api(),
@@ -255,6 +296,7 @@ public record MomentCounts(
                 counts,
                 moment.faultTypes(),
                 moment.inputCalls(),
-                moment.unusualCalls());
+                moment.unusualCalls(),
+                Moment.mix(moment.fingerprint(), other.fingerprint()));
     }
 }

@@ -30,18 +30,23 @@ final class StallableSteps {
                 && occurrence.role().isWrite()
                 && !occurrence.request().api().equals(COMMIT)
                 && steps.size() < MOST_STEPS
-                && (occurrence.isEffect() || !steps.containsAll(occurrence.stepNames()))
-                && threads.filter(known -> known.placeOf(occurrence) != CallingThreads.Place.NOWHERE)
-                        .isPresent()) {
-            steps.addAll(occurrence.stepNames());
+                && (occurrence.isEffect() || !steps.containsAll(occurrence.stepNames()))) {
+            occurrence.eachSubject().filter(this::hasThread).forEach(one -> steps.addAll(one.stepNames()));
         }
     }
 
+    private boolean hasThread(Occurrence write) {
+        return threads.filter(known -> known.placeOf(write) != CallingThreads.Place.NOWHERE)
+                .isPresent();
+    }
+
     /** {@return false for a stall without a thread, and for a fault without a second thread that could overtake the first thread} */
-    boolean allow(MomentCounts.Option fault, Occurrence occurrence) {
+    boolean allow(MomentCounts.Option fault, Occurrence first, String moment) {
         boolean hasRival = threads.filter(CallingThreads::areSeveral).isPresent();
         return fault.traits().contains(FaultType.Trait.STALLS_THREAD)
-                ? hasRival && !Collections.disjoint(steps, occurrence.stepNames())
+                ? hasRival
+                        && first.eachSubject()
+                                .anyMatch(one -> one.isOf(moment) && !Collections.disjoint(steps, one.stepNames()))
                 : hasRival || !fault.traits().contains(FaultType.Trait.NEEDS_RIVAL);
     }
 }

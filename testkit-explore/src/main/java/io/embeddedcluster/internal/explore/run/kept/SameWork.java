@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.explore.record.Work;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.RunReport;
+import io.embeddedcluster.internal.moment.MomentNames;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
@@ -48,8 +49,9 @@ public final class SameWork {
     /** {@return whether the first fault of a case can come in a kept context} */
     public static boolean hasMoment(Baselines kept, Case planned) {
         return kept.moments().stream()
-                .anyMatch(moment ->
-                        moment.role() != RequestRole.STARTS && moment.name().equals(planned.moment()));
+                .anyMatch(moment -> moment.role() != RequestRole.STARTS
+                        && MomentNames.withoutMethod(moment.name())
+                                .equals(MomentNames.withoutMethod(planned.moment())));
     }
 
     /** {@return whether a run has a failure that further runs can make a find} */
