@@ -42,7 +42,10 @@ class MethodsAsMomentsTest {
     }
 
     private static void assertBooksTwice(EngineExecutionResults results) {
-        assertThat(failures(results)).singleElement().asString().contains("DOUBLED", " in JobWorker.book\").onCall(");
+        assertThat(failures(results))
+                .singleElement()
+                .asString()
+                .contains("DOUBLED", "(call 2 in JobWorker.book)", " in JobWorker.book\").onCall(");
     }
 
     @Test

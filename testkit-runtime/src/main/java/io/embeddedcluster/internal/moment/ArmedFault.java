@@ -248,7 +248,7 @@ public final class ArmedFault implements Moments.Listener {
         if (closed.isDone()) {
             return false;
         }
-        Hit now = Hit.now(faultType, occurrence, aim.call(), moments, test);
+        Hit now = Hit.now(faultType, occurrence, aim, moments, test);
 
         hit = now;
         whenFired.run();

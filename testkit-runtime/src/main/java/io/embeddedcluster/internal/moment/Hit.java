@@ -43,9 +43,9 @@ public record Hit(
         NONE
     }
 
-    static Hit now(FaultType faultType, Occurrence occurrence, int call, Moments moments, TestStack test) {
+    static Hit now(FaultType faultType, Occurrence occurrence, ArmedFault.Aim aim, Moments moments, TestStack test) {
         String side = faultType.side() == FaultType.Side.BEFORE ? "just before " : "just after ";
-        String story = (occurrence.role() == RequestRole.BETWEEN_CALLS ? "during " : side) + occurrence.describe(call)
+        String story = (occurrence.role() == RequestRole.BETWEEN_CALLS ? "during " : side) + occurrence.describe(aim)
                 + ", "
                 + faultType
                         .story()

@@ -235,8 +235,12 @@ public record Occurrence(
     }
 
     /** {@return this occurrence in words, as in {@code OFFSET_COMMIT of group shipping by shipper-1 (call 2)}} */
-    String describe(long number) {
-        return describeWithoutActor() + who().map(name -> " by " + name).orElse("") + " (call " + number + ")";
+    String describe(ArmedFault.Aim aim) {
+        String call = "call " + aim.call();
+        return describeWithoutActor() + who().map(name -> " by " + name).orElse("") + " ("
+                + MomentNames.methodOf(aim.moment())
+                        .map(method -> MomentNames.inMethod(call, method))
+                        .orElse(call) + ")";
     }
 
     /** {@return this occurrence in words, without its client and its number} */

@@ -27,7 +27,8 @@ class OccurrenceTest {
                 Optional.empty());
 
         assertThat(set.name(subject)).isEqualTo("SET of key " + present);
-        assertThat(set.describe(1)).isEqualTo("SET of key " + present + " (call 1)");
+        assertThat(set.describe(new ArmedFault.Aim("SET", 1, "outage")))
+                .isEqualTo("SET of key " + present + " (call 1)");
         assertThat(set.isOf("SET of key " + present)).isTrue();
         assertThat(set.isOf("SET of key " + present + " by any client")).isTrue();
         assertThat(set.isOf("SET of key other")).isFalse();
