@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AcceptedFindsTest {
@@ -78,6 +79,15 @@ class AcceptedFindsTest {
 
         assertThat(finds.has(TEST, planned("outage", "ACK by client shop-e2e-#"), FindKind.LOST))
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UPDATE jobs, true", "UPDATE jobs in Worker.book, true", "UPDATE jobs in Worker.take, false"})
+    void lineWithoutAMethodAcceptsTheCallsOfEachMethod(String moment, boolean isAccepted) throws IOException {
+        AcceptedFinds finds = read(TEST + ": outage at " + moment + " because it is rare", StandardCharsets.UTF_8);
+
+        assertThat(finds.has(TEST, planned("outage", "UPDATE jobs in Worker.book"), FindKind.LOST))
+                .isEqualTo(isAccepted);
     }
 
     @Test
