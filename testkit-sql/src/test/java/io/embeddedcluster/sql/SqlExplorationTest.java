@@ -25,7 +25,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A shop with one mistake at a time, and without a mistake. */
@@ -74,14 +74,15 @@ class SqlExplorationTest {
                         "false"));
     }
 
-    private static String summary(Class<?> testCase, Map<String, String> parameters) {
+    private static EngineExecutionResults run(Class<?> testCase, Map<String, String> parameters) {
         return EngineTestKit.engine("junit-jupiter")
                 .selectors(selectClass(ExplorationFiles.forget(testCase)))
                 .configurationParameters(parameters)
-                .execute()
-                .containerEvents()
-                .reportingEntryPublished()
-                .stream()
+                .execute();
+    }
+
+    private static String summary(Class<?> testCase, Map<String, String> parameters) {
+        return run(testCase, parameters).containerEvents().reportingEntryPublished().stream()
                 .flatMap(event -> event.getRequiredPayload(ReportEntry.class).getKeyValuePairs().values().stream())
                 .collect(Collectors.joining("\n"));
     }
@@ -164,17 +165,15 @@ class SqlExplorationTest {
         Map<String, String> onlyLostRequests =
                 Map.of("embeddedcluster.explore.except", ONLY_STATEMENTS + ",answer,deadlock,session,long,SELECT");
 
-        assertThat(summary(LosingTestCase.class, onlyLostRequests)).contains(" 1 with a bug");
-        assertThat(LosingTestCase.RUNS_IN_THIS_JVM).hasValue(1);
+        assertThat(run(LosingTestCase.class, onlyLostRequests).testEvents().failed().stream())
+                .extracting(event -> event.getTestDescriptor().getDisplayName())
+                .containsExactly("lose-request at INSERT into orders, call 1, again");
     }
 
     @EmbeddedCluster(brokers = 0, quorum = 1)
     static class LosingTestCase {
-        private static final AtomicInteger RUNS_IN_THIS_JVM = new AtomicInteger();
-
         @ExploreTest(seconds = 600)
         void test(World world) {
-            RUNS_IN_THIS_JVM.incrementAndGet();
             String url = Sql.postgres(world, "db", "create table orders (id int primary key)")
                     .jdbcUrl();
             CompletableFuture<Boolean> saved = new CompletableFuture<>();
