@@ -272,6 +272,11 @@ public final class Agent {
         return Endpoint.takeOtherServers();
     }
 
+    /** {@return whether a server in another process has answered since the last call, even an {@link #ownServer}} */
+    public static boolean takeOtherClock() {
+        return Endpoint.HAS_OTHER_CLOCK.getAndSet(false);
+    }
+
     /** {@return the paths of the files that this JVM has both read and written since the last call} */
     public static Set<String> takeChangeableFiles() {
         return ChangeableFiles.take();

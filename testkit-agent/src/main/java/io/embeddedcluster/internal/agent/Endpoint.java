@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ final class Endpoint {
     static final Set<Reader> READERS = ConcurrentHashMap.newKeySet();
 
     private static final Set<InetSocketAddress> OTHER_SERVERS = ConcurrentHashMap.newKeySet();
+
+    /** Whether any server in another process has answered, also an own server. */
+    static final AtomicBoolean HAS_OTHER_CLOCK = new AtomicBoolean();
 
     volatile boolean isBlocking = true;
 
@@ -196,8 +200,11 @@ final class Endpoint {
                 open.lastReadRealNanos = System.nanoTime();
                 open.isAnswerDue = false;
                 InetSocketAddress server = open.server;
-                if (server != null && !OWN_SERVERS.contains(server.getPort())) {
-                    OTHER_SERVERS.add(server);
+                if (server != null) {
+                    HAS_OTHER_CLOCK.set(true);
+                    if (!OWN_SERVERS.contains(server.getPort())) {
+                        OTHER_SERVERS.add(server);
+                    }
                 }
             }
         }

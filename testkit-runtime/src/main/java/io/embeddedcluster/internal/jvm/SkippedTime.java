@@ -114,6 +114,11 @@ public final class SkippedTime {
         return callForSet("takeOtherServers", InetSocketAddress.class);
     }
 
+    /** {@return whether a server in another process has answered since the last call, even an {@link #ownServer}} */
+    public static boolean takeOtherClock() {
+        return call("takeOtherClock").map(Boolean.class::cast).orElse(false);
+    }
+
     /** {@return the paths of the files that this JVM has both read and written since the last call} */
     public static List<String> takeChangeableFiles() {
         return callForSet("takeChangeableFiles", String.class);

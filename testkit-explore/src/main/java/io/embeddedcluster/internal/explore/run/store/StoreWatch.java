@@ -1,8 +1,6 @@
 package io.embeddedcluster.internal.explore.run.store;
 
 import io.embeddedcluster.internal.jvm.SkippedTime;
-import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,11 +33,10 @@ public interface StoreWatch {
     }
 
     private static SeenStores takeFromAgent() {
-        List<InetSocketAddress> servers = SkippedTime.takeOtherServers();
         Set<ForeignStore> stores = Stream.concat(
-                        servers.stream().flatMap(server -> ForeignStore.server(server).stream()),
+                        SkippedTime.takeOtherServers().stream().flatMap(server -> ForeignStore.server(server).stream()),
                         SkippedTime.takeChangeableFiles().stream().flatMap(file -> ForeignStore.file(file).stream()))
                 .collect(Collectors.toSet());
-        return new SeenStores(stores, true, !servers.isEmpty());
+        return new SeenStores(stores, true, SkippedTime.takeOtherClock());
     }
 }
