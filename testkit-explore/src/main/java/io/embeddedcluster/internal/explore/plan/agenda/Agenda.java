@@ -43,13 +43,6 @@ public final class Agenda {
     /** A run costs once more for each such time on the clock of its JVM. */
     private static final Duration TIME_PER_COST = Duration.ofSeconds(15);
 
-    /** What a case brings to its moment. The search takes the cases in this order. */
-    private enum Depth {
-        NEW_FAMILY,
-        NEW_FAULT,
-        FURTHER_CALL_OR_PAIR
-    }
-
     private final EarlierResults earlier;
     private final BiPredicate<Case, LaterMoments.SecondFault> isWanted;
     private final List<Case> planned = new ArrayList<>();
@@ -62,7 +55,6 @@ public final class Agenda {
     private final Map<Case, Integer> latestTurns = new HashMap<>();
     private final Set<String> names = new HashSet<>();
     private final Set<String> begun = new HashSet<>();
-    private final Set<String> begunFamilies = new HashSet<>();
     private final Set<String> failed = new HashSet<>();
     private final Set<String> learned = new HashSet<>();
     private final Set<String> seen = new HashSet<>();
@@ -102,7 +94,6 @@ public final class Agenda {
     public Case take() {
         Case next = choose();
         begun.add(next.withoutCall());
-        begunFamilies.add(Families.atMoment(next));
         return next;
     }
 
@@ -116,7 +107,7 @@ public final class Agenda {
     private Case choose() {
         takenCount++;
         if (!planned.isEmpty()
-                && ((takenCount <= EarlierResults.FIXED_CASES && depth(planned.get(0)) == Depth.NEW_FAMILY)
+                && ((takenCount <= EarlierResults.FIXED_CASES && !goesDeeper(planned.get(0)))
                         || earlier.wasSuspicious(planned.get(0)))) {
             return planned.remove(0);
         }
@@ -130,18 +121,19 @@ public final class Agenda {
         int best = IntStream.range(0, waiting.size())
                 .boxed()
                 .min(Comparator.comparingInt((Integer index) -> earlier.turnOf(waiting.get(index)))
-                        .thenComparing(index -> depth(waiting.get(index)))
+                        .thenComparing(index -> goesDeeper(waiting.get(index)))
                         .thenComparing(index -> canWait(waiting.get(index)))
                         .thenComparingDouble(index -> (takenCount + index) / promise(waiting.get(index))))
                 .orElseThrow();
         return waiting.remove(best);
     }
 
-    private Depth depth(Case waiting) {
-        if (waiting.aims().size() > 1 || begun.contains(waiting.withoutCall())) {
-            return Depth.FURTHER_CALL_OR_PAIR;
-        }
-        return begunFamilies.contains(Families.atMoment(waiting)) ? Depth.NEW_FAULT : Depth.NEW_FAMILY;
+    /**
+     * Each moment meets each fault once, before a further call or a pair. Similar faults count singly, because clients tell them apart. For example, a
+     * client can send again after {@code close-after}, and report an error after {@code lose-answer}.
+     */
+    private boolean goesDeeper(Case waiting) {
+        return waiting.aims().size() > 1 || begun.contains(waiting.withoutCall());
     }
 
     private boolean canWait(Case waiting) {
@@ -171,7 +163,6 @@ public final class Agenda {
         // The fault can still act at another call, and has not met its moment until then.
         if (result == Judgment.NO_TARGET) {
             begun.remove(tried.withoutCall());
-            begunFamilies.remove(Families.atMoment(tried));
         }
         run.ifPresent(runReport -> {
             Stream<String> errorPaths =

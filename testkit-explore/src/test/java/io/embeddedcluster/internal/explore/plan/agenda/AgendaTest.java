@@ -107,19 +107,6 @@ class AgendaTest {
     }
 
     @Test
-    void eachMomentMeetsEachFamilyBeforeASecondMember() {
-        List<String> faults = List.of("lose-answer", "close-after", "lose-request", "restart-server-before");
-        Agenda agenda = agenda(
-                IntStream.range(0, 40)
-                        .mapToObj(index -> single(faults.get(index % 4), index / 4))
-                        .toList(),
-                List.of());
-
-        assertThat(Stream.generate(agenda::take).limit(20).map(Families::atMoment))
-                .doesNotHaveDuplicates();
-    }
-
-    @Test
     void eachErrorPathComesOnceAndBeforeTheOtherCalls() {
         Agenda agenda = agenda(List.of(single("nack", 1), single("nack", 2)), List.of(single("nack", 3)));
         LaterMoments.SecondFault second =
