@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -109,7 +108,7 @@ public record MomentCounts(
 
         /** {@return a fingerprint that also stands for one more number} */
         static long mix(long fingerprint, long number) {
-            return new SplittableRandom(fingerprint).nextLong() + number;
+            return Long.rotateLeft(fingerprint * 0x9E3779B97F4A7C15L, Integer.SIZE) + number;
         }
 
         /** {@return the numbers of the calls on one side, from 1} */
