@@ -10,7 +10,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -22,6 +21,10 @@ final class JobWorker implements AutoCloseable {
     enum Client {
         JEDIS,
         LETTUCE
+    }
+
+    private interface Scripts {
+        Object run(String script, String... arguments);
     }
 
     private static final List<String> KEYS = List.of("waiting", "leases", "owners", "booked", "counts");
@@ -52,7 +55,7 @@ final class JobWorker implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final String name;
     private final boolean checksLease;
-    private final BiFunction<String, String[], Object> scripts;
+    private final Scripts scripts;
     private final Runnable disconnect;
 
     JobWorker(String name, String address, Client client, boolean checksLease) {
@@ -85,16 +88,15 @@ final class JobWorker implements AutoCloseable {
     }
 
     private void recover() {
-        scripts.apply(RECOVER, new String[] {Long.toString(System.currentTimeMillis())});
+        scripts.run(RECOVER, Long.toString(System.currentTimeMillis()));
     }
 
     private String take() {
-        return (String) scripts.apply(
-                TAKE, new String[] {name, Long.toString(System.currentTimeMillis() + LEASE.toMillis())});
+        return (String) scripts.run(TAKE, name, Long.toString(System.currentTimeMillis() + LEASE.toMillis()));
     }
 
     private void book(String job) {
-        scripts.apply(BOOK, new String[] {name, job, Boolean.toString(checksLease)});
+        scripts.run(BOOK, name, job, Boolean.toString(checksLease));
     }
 
     @Override
