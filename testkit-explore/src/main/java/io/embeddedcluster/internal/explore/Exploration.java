@@ -93,7 +93,8 @@ public record Exploration(
         CaseList cases = new CaseList(
                 wanted.cases(),
                 selection.spared(calibrated.baselines()).toList(),
-                new Agenda(wanted, earlier.beside(suite.others()), runs.seed(), selection::wantsPair),
+                new Agenda(
+                        wanted, earlier.beside(suite.others()), runs.seed(), selection::wantsPair, suite::lacksFaultAt),
                 earlier);
 
         Duration limit = suite.budget().share(spec.limit(), suite.waitingCount());

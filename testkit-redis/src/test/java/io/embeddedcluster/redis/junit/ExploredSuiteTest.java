@@ -97,6 +97,28 @@ class ExploredSuiteTest {
                 .containsSubsequence("#aIsLong: no bug", "#bIsShort: not explored, because the time of");
     }
 
+    @Test
+    void testThatReachesMorePlacesComesBeforeAShorterTest() {
+        EngineExecutionResults results = run(
+                WideTestCase.class,
+                ON,
+                WITHOUT_WORKERS,
+                "embeddedcluster.explore.minutes=0.001",
+                "embeddedcluster.explore.fail=unexplored");
+
+        assertThat(String.join("", summaries(results)))
+                .containsSubsequence("#aIsLong: no bug", "#bIsShort: not explored, because the time of");
+    }
+
+    static class WideTestCase extends LimitedTestCase {
+        @Test
+        @Override
+        void aIsLong(RedisCluster redis) throws InterruptedException {
+            super.aIsLong(redis);
+            retrying(redis, client -> client.sadd("wishes", "hat"));
+        }
+    }
+
     @EmbeddedRedis(cluster = false, config = "appendonly=yes")
     @TestMethodOrder(MethodOrderer.MethodName.class)
     static class LimitedTestCase {

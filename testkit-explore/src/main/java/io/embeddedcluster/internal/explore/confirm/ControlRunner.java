@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.run.BaselineRun;
 import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.Outcome;
+import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.explore.run.way.Way;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,9 @@ public final class ControlRunner {
     /** Counts the first run of a case. A failed run ends a row of passed cases, because the test can have failed by itself. */
     public void countFirstRun(Outcome first) {
         if (first.hasPassed()) {
-            passedInARowCount++;
+            // The repeats have new contexts, and a test can fail by chance only there.
+            passedInARowCount +=
+                    first.runReport().filter(RunReport::isInKeptContext).isPresent() ? 0 : 1;
             return;
         }
         passedCaseCount = passedInARowCount;

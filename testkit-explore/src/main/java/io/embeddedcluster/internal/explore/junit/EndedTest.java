@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.engine.Note;
 import io.embeddedcluster.internal.explore.junit.WorkerOrders.Execute;
 import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
+import io.embeddedcluster.internal.explore.plan.agenda.SuiteOrder;
 import io.embeddedcluster.internal.explore.run.Outcome;
 import io.embeddedcluster.internal.explore.run.Run;
 import io.embeddedcluster.internal.explore.run.store.NamedServers;
@@ -24,15 +25,14 @@ import io.embeddedcluster.internal.junit.platform.FailedTests;
 import io.embeddedcluster.internal.junit.retry.Retries;
 import io.embeddedcluster.internal.jvm.LoadedAgent;
 import io.embeddedcluster.internal.source.ReportFolder;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -120,17 +120,9 @@ final class EndedTest {
         }
     }
 
-    /** {@return the tests for which earlier builds have left the most, and among them the shortest test first} A test that only starts its application comes after them. */
-    static List<EndedTest> byUrgency(List<EndedTest> tests) {
-        Map<EndedTest, Integer> turns = tests.stream()
-                .collect(Collectors.toMap(
-                        test -> test, test -> test.exploration.earlier().turnOfTest()));
-        return tests.stream()
-                .sorted(Comparator.comparing((EndedTest test) -> turns.getOrDefault(test, 0))
-                        .thenComparing(test -> test.used.hasIdleMethod()
-                                && !test.used.members().isEmpty())
-                        .thenComparingLong(test -> test.nanos))
-                .toList();
+    SuiteOrder.Candidate candidate() {
+        return new SuiteOrder.Candidate(
+                exploration.earlier().turnOfTest(), used.places(), used.hasOnlyDatabases(), Duration.ofNanos(nanos));
     }
 
     /**
@@ -141,9 +133,11 @@ final class EndedTest {
     static List<Throwable> exploreAll(List<EndedTest> tests, ExtensionContext reporter) {
         List<Throwable> unreported = new ArrayList<>();
         tests.forEach(EndedTest::closeApplication);
+        List<Integer> sharerCounts = SuiteOrder.sharerCounts(
+                tests.stream().map(test -> test.used.places()).toList());
         for (int index = 0; index < tests.size(); index++) {
             EndedTest test = tests.get(index);
-            List<Throwable> failures = test.failuresAsFirstOf(tests.size() - index, reporter);
+            List<Throwable> failures = test.failuresAsFirstOf(sharerCounts.get(index), reporter);
             if (test.hasFailed || !failures.isEmpty()) {
                 ExploringJvm.get().switchUse.noteResult();
             }
@@ -211,7 +205,7 @@ final class EndedTest {
                 return ofTest;
             });
             if (failure.isEmpty() || !watch.members().isEmpty()) {
-                used = new UsedClusters(watch.members(), used.application(), used.hasIdleMethod());
+                used = new UsedClusters(watch.members(), used.application(), watch.places());
             }
         } finally {
             SeenStores unusedComeAgain = guard.end();

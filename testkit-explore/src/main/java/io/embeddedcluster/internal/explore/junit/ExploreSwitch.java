@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.explore.junit;
 
 import io.embeddedcluster.internal.bridge.JunitExplorer;
 import io.embeddedcluster.internal.explore.plan.Shard;
+import io.embeddedcluster.internal.explore.plan.agenda.SuiteOrder;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import io.embeddedcluster.internal.explore.setting.Failures;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
@@ -49,7 +50,7 @@ final class ExploreSwitch {
      */
     private record Deferred(ExtensionContext first, List<EndedTest> tests, List<Throwable> unreported) {
         void run(ExtensionContext root) {
-            unreported.addAll(EndedTest.exploreAll(EndedTest.byUrgency(tests), root));
+            unreported.addAll(EndedTest.exploreAll(SuiteOrder.of(tests, EndedTest::candidate), root));
             if (demandsJudgedCase(first)) {
                 ExploringJvm.get()
                         .switchUse

@@ -7,11 +7,13 @@ import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestRule;
 import io.embeddedcluster.internal.engine.NodeCapability;
+import io.embeddedcluster.internal.explore.plan.agenda.SuiteOrder;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.fault.RunningClusters.Member;
 import io.embeddedcluster.internal.junit.StoredResource;
 import io.embeddedcluster.internal.junit.TestWorlds;
+import io.embeddedcluster.internal.moment.Occurrence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,17 +31,18 @@ import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
  * The undeclared clusters that an ordinary test has used, and its application.
  *
  * @param members each has got a request that is a moment
- * @param hasIdleMethod whether all these requests have come in the setup
- *
+ * @param places as in {@link SuiteOrder.Candidate}
  */
-record UsedClusters(List<Member> members, Optional<HostedApplication> application, boolean hasIdleMethod) {
-    static final UsedClusters NONE = new UsedClusters(List.of(), Optional.empty(), false);
+record UsedClusters(List<Member> members, Optional<HostedApplication> application, Set<String> places) {
+    static final UsedClusters NONE = new UsedClusters(List.of(), Optional.empty(), Set.of());
 
+    private static final int MOST_PLACES = 200;
     private static final Namespace NAMESPACE = Namespace.create(UsedClusters.class);
 
     /** Notes the clusters that get requests, until it closes. Threading: any thread but an event loop. */
     static final class Watch implements AutoCloseable {
         private final Set<Member> used = ConcurrentHashMap.newKeySet();
+        private final Set<String> places = ConcurrentHashMap.newKeySet();
         private final Queue<Runnable> removals = new ConcurrentLinkedQueue<>();
 
         Watch() {
@@ -49,10 +52,42 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
 
         private void add(Member member) {
             if (member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)) {
-                removals.add(member.engine().edges().install("the use of the cluster", node -> noting(member, used)));
+                removals.add(member.engine().edges().install("the use of the cluster", node -> noting(member)));
             } else {
                 used.add(member);
             }
+        }
+
+        /** An idle consumer of another test also asks for messages. */
+        private RequestRule noting(Member member) {
+            SystemTraffic traffic = ClusterParts.of(member.cluster()).traffic();
+            return new RequestRule() {
+                @Override
+                public AnswerVerdict onAnswer(EdgeRequest request) {
+                    RequestRole role = traffic.role(request.api());
+                    if (!request.isFromNode()
+                            && role != RequestRole.NONE
+                            && !(role == RequestRole.RECEIVES && request.isInVain())) {
+                        used.add(member);
+                        notePlace(request);
+                    }
+                    return AnswerVerdict.PASS;
+                }
+            };
+        }
+
+        private void notePlace(EdgeRequest request) {
+            if (places.size() < MOST_PLACES) {
+                places.add(request.api()
+                        + request.subjects().stream()
+                                .limit(1)
+                                .map(subject -> Occurrence.general(subject.name()))
+                                .toList());
+            }
+        }
+
+        Set<String> places() {
+            return Set.copyOf(places);
         }
 
         List<Member> members() {
@@ -104,12 +139,7 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
                 used.addAll(ofSetUp);
             }
             context.getStore(NAMESPACE)
-                    .put(
-                            UsedClusters.class,
-                            new UsedClusters(
-                                    used,
-                                    HostedApplication.ofThisThread(),
-                                    watch.members().isEmpty()));
+                    .put(UsedClusters.class, new UsedClusters(used, HostedApplication.ofThisThread(), watch.places()));
         }
     }
 
@@ -117,31 +147,18 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
         return member.engine().isAutomatic();
     }
 
-    /** An idle consumer of another test also asks for messages. */
-    private static RequestRule noting(Member member, Set<Member> used) {
-        SystemTraffic traffic = ClusterParts.of(member.cluster()).traffic();
-        return new RequestRule() {
-            @Override
-            public AnswerVerdict onAnswer(EdgeRequest request) {
-                RequestRole role = traffic.role(request.api());
-                if (!request.isFromNode()
-                        && role != RequestRole.NONE
-                        && !(role == RequestRole.RECEIVES && request.isInVain())) {
-                    used.add(member);
-                }
-                return AnswerVerdict.PASS;
-            }
-        };
-    }
-
     /** {@return what the method of a test has used; nothing if {@link #watch} has not executed it} */
     static UsedClusters of(ExtensionContext test) {
         return Objects.requireNonNullElse(test.getStore(NAMESPACE).get(UsedClusters.class, UsedClusters.class), NONE);
     }
 
+    boolean hasOnlyDatabases() {
+        return !members.isEmpty() && members.stream().allMatch(UsedClusters::isDatabase);
+    }
+
     /** {@return the ways in which the runs can treat these clusters, the best way first} Ask when the class of the test has ended. */
     List<UndeclaredWorld.Mode> modes() {
-        if (!members.isEmpty() && members.stream().allMatch(UsedClusters::isDatabase)) {
+        if (hasOnlyDatabases()) {
             return List.of(UndeclaredWorld.Mode.DATABASES);
         }
         List<Member> lasting = members.stream()

@@ -146,6 +146,10 @@ public final class FaultRun extends Run {
         return Optional.ofNullable(find);
     }
 
+    boolean isInKeptContext() {
+        return isInKeptContext;
+    }
+
     boolean keepsRecord() {
         return keepsRecord;
     }

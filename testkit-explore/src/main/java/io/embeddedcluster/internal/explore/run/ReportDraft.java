@@ -65,6 +65,7 @@ final class ReportDraft implements AutoCloseable {
                 notes,
                 test.time(),
                 test.longestHold(),
+                run.isInKeptContext(),
                 mayGetSecondFault ? later.secondFaults() : List.of());
     }
 

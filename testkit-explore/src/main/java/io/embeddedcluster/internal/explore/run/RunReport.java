@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes the dead threads and the differences, each as a part of a sentence
  * @param time of the test on the clock of its JVM, without the time that its waits have not counted, unless the fault is long
  * @param longestHold for which the thread of the test has stood still
+ * @param isInKeptContext whether the run has used the application context of an earlier run
  * @param secondFaults the faults that a further case can add
  */
 public record RunReport(
@@ -38,6 +39,7 @@ public record RunReport(
         List<String> notes,
         Duration time,
         Duration longestHold,
+        boolean isInKeptContext,
         List<LaterMoments.SecondFault> secondFaults)
         implements Serializable {
 

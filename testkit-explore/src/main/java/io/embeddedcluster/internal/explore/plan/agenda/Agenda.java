@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,6 +47,7 @@ public final class Agenda {
 
     private final EarlierResults earlier;
     private final BiPredicate<Case, LaterMoments.SecondFault> isWanted;
+    private final Set<String> urgentMoments;
     private final List<Case> planned = new ArrayList<>();
     private final List<Case> onErrorPaths = new ArrayList<>();
     private final List<Case> further = new ArrayList<>();
@@ -63,8 +66,23 @@ public final class Agenda {
     private int takenCount;
     private boolean hasFind;
 
-    /** Orders the plan. The test says which cases with a second fault the search may add. */
-    public Agenda(Plan plan, EarlierResults earlier, long seed, BiPredicate<Case, LaterMoments.SecondFault> isWanted) {
+    /**
+     * Orders the plan.
+     *
+     * @param isWanted whether the search may add a case with a second fault
+     * @param isUrgent whether a moment must meet a fault before any moment meets a second fault
+     */
+    public Agenda(
+            Plan plan,
+            EarlierResults earlier,
+            long seed,
+            BiPredicate<Case, LaterMoments.SecondFault> isWanted,
+            Predicate<String> isUrgent) {
+        urgentMoments = plan.cases().stream()
+                .filter(each -> !each.isInSetUp())
+                .map(Case::moment)
+                .filter(isUrgent)
+                .collect(Collectors.toCollection(HashSet::new));
         this.earlier = earlier;
         this.isWanted = isWanted;
         plan.all().forEach(each -> names.add(each.name()));
@@ -94,6 +112,7 @@ public final class Agenda {
     public Case take() {
         Case next = choose();
         begun.add(next.withoutCall());
+        urgentMoments.remove(next.moment());
         return next;
     }
 
@@ -106,9 +125,15 @@ public final class Agenda {
 
     private Case choose() {
         takenCount++;
-        if (!planned.isEmpty()
-                && ((takenCount <= EarlierResults.FIXED_CASES && !goesDeeper(planned.get(0)))
-                        || earlier.wasSuspicious(planned.get(0)))) {
+        if (!planned.isEmpty() && earlier.wasSuspicious(planned.get(0))) {
+            return planned.remove(0);
+        }
+        for (int index = 0; index < planned.size(); index++) {
+            if (urgentMoments.contains(planned.get(index).moment())) {
+                return planned.remove(index);
+            }
+        }
+        if (!planned.isEmpty() && takenCount <= EarlierResults.FIXED_CASES && !goesDeeper(planned.get(0))) {
             return planned.remove(0);
         }
         if (!onErrorPaths.isEmpty() && (planned.isEmpty() || takenCount % TURN_OF_ERROR_PATHS == 0)) {

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.explore.judge.Result;
 import io.embeddedcluster.internal.explore.plan.Case;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ public final class OtherTests {
     /** For each fault at each moment, whether it has shown a bug. */
     private final Map<String, Boolean> judged = new ConcurrentHashMap<>();
 
+    private final Set<String> judgedMoments = ConcurrentHashMap.newKeySet();
     private final Map<String, String> testOfBug = new ConcurrentHashMap<>();
 
     /**
@@ -36,6 +38,7 @@ public final class OtherTests {
     public void add(Case planned, Result result) {
         if (result.isJudged()) {
             judged.merge(planned.withoutCall(), result.showsBug(), Boolean::logicalOr);
+            judgedMoments.add(planned.moment());
         }
     }
 
@@ -48,6 +51,10 @@ public final class OtherTests {
     /** {@return whether a test has been judged with this fault at this moment} */
     public boolean haveJudged(Case planned) {
         return judged.containsKey(planned.withoutCall());
+    }
+
+    boolean haveJudgedAt(String moment) {
+        return judgedMoments.contains(moment);
     }
 
     /** {@return whether this fault at this moment has shown a bug} */

@@ -23,6 +23,11 @@ public record Suite(Budget budget, OtherTests others, int waitingCount) {
         return new Suite(budget, new OtherTests(), waitingCount);
     }
 
+    /** {@return whether a moment needs its first fault soon, because the time of the build is limited and no earlier test has given it one} */
+    public boolean lacksFaultAt(String moment) {
+        return budget.hasLimit() && !others.haveJudgedAt(moment);
+    }
+
     /** {@return the place of the first of so many tests} */
     public Suite firstOf(int testCount) {
         return new Suite(budget, others, testCount);

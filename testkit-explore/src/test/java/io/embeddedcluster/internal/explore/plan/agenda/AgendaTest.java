@@ -26,7 +26,7 @@ class AgendaTest {
     }
 
     private static Agenda agenda(List<Case> cases, List<Case> further) {
-        return new Agenda(new Plan(cases, further), EarlierResults.NONE, 1, (pair, second) -> true);
+        return new Agenda(new Plan(cases, further), EarlierResults.NONE, 1, (pair, second) -> true, _ -> false);
     }
 
     private static Optional<RunReport> run(String note, LaterMoments.SecondFault... seconds) {
@@ -42,6 +42,7 @@ class AgendaTest {
                 List.of(note),
                 Duration.ZERO,
                 Duration.ZERO,
+                false,
                 List.of(seconds)));
     }
 
@@ -104,6 +105,18 @@ class AgendaTest {
         Agenda agenda = agenda(plan, List.of());
 
         assertThat(Stream.generate(agenda::take).limit(20).map(Case::moment)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void eachUrgentMomentMeetsAFaultFirst() {
+        List<Case> plan = IntStream.range(0, 60)
+                .mapToObj(index -> single("fault " + index % 20, index / 20))
+                .toList();
+        Agenda agenda = new Agenda(
+                new Plan(plan, List.of()), EarlierResults.NONE, 1, (_, _) -> true, moment -> !moment.endsWith("0"));
+
+        assertThat(Stream.generate(agenda::take).limit(3).map(Case::moment))
+                .containsExactlyInAnyOrder("SET of key 1", "SET of key 2", "SET of key 0");
     }
 
     @Test
