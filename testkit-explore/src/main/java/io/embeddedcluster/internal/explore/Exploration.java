@@ -81,7 +81,7 @@ public record Exploration(
             Calibration.Calibrated calibrated, Dispatcher runs, ProgressLines lines, Supplier<Duration> clock) {
         Way way = calibrated.way();
         Optional<String> warning = calibrated.stores().warning();
-        Plan whole = Plan.of(calibrated.baselines(), spec.except(), way.timing());
+        Plan whole = Plan.of(calibrated.baselines(), spec.except(), spec.exceptAnywhere(), way.timing());
         Selection selection = new Selection(
                 spec,
                 whole,

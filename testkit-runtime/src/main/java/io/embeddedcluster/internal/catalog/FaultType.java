@@ -92,6 +92,8 @@ public record FaultType(
         STALLS_THREAD,
         /** The fault shows something new only if another thread of the application works meanwhile. Otherwise a plan lacks it. */
         NEEDS_RIVAL,
+        /** The held write runs at once if its server can keep it from committing, so that it holds its locks meanwhile. */
+        HOLDS_COMMIT,
         /** The fault comes at the requests to the other members of the world, and at no request to its own system. */
         AT_OTHER_SYSTEMS,
         /** Only a plan in real time has this fault, because there a longer fault can use up the wait of a test. */

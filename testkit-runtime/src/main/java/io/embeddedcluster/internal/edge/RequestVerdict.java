@@ -7,6 +7,7 @@ public sealed interface RequestVerdict extends Verdict
         permits Verdict.Pass,
                 Verdict.Delay,
                 Verdict.Hold,
+                Verdict.HoldCommit,
                 Verdict.Throttle,
                 Verdict.Drop,
                 Verdict.DeliverTwice,

@@ -18,6 +18,8 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
 
         void hold(HeldRequests until);
 
+        void holdCommit(HeldRequests until);
+
         void drop();
 
         void deliverTwice();
@@ -84,6 +86,15 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         @Override
         public void carryOut(Actions actions) {
             actions.hold(until);
+        }
+    }
+
+    /** As {@link Hold}, but a server that can do so executes the request at once, and commits it only afterwards. */
+    record HoldCommit(HeldRequests until) implements RequestVerdict {
+
+        @Override
+        public void carryOut(Actions actions) {
+            actions.holdCommit(until);
         }
     }
 

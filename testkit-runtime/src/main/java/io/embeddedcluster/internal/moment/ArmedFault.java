@@ -216,7 +216,7 @@ public final class ArmedFault implements Moments.Listener {
             held.awaitRelease(ACTION_LIMIT);
             return Optional.empty();
         }
-        return Optional.of(found.get().verdict().orElse(held.hold()));
+        return Optional.of(found.get().verdict().orElse(held.hold(found.get())));
     }
 
     @Override

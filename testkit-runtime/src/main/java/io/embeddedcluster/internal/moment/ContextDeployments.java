@@ -88,6 +88,7 @@ public final class ContextDeployments {
                         3,
                         "a second replica of the application ran while this request was late",
                         writes)
+                .with(FaultType.Trait.HOLDS_COMMIT)
                 .does(this::overtake);
         return Stream.of(
                         restarts(traffic, writes).filter(any -> canRestart),

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
@@ -60,8 +61,8 @@ final class HeldMoment implements FaultContext {
     }
 
     /** {@return the verdict that lets a request or a response wait for {@link #release}} */
-    Verdict hold() {
-        return new Verdict.Hold(held);
+    Verdict hold(FaultType faultType) {
+        return faultType.has(FaultType.Trait.HOLDS_COMMIT) ? new Verdict.HoldCommit(held) : new Verdict.Hold(held);
     }
 
     /** Lets the thread of an effect wait for {@link #release}. */

@@ -71,6 +71,9 @@ public abstract class Passage {
      */
     protected void onDisconnect(Runnable task) {}
 
+    /** Lets the server begin a stopped request, if it can keep the request from committing until {@link #goOn}. */
+    protected void beginWithoutCommit() {}
+
     /** Continues after a delay or a hold. */
     protected void goOn() {
         pass();
@@ -99,6 +102,12 @@ public abstract class Passage {
             stop(false);
             onDisconnect(until::abandon);
             until.hold(() -> host.execute(Passage.this::goOn));
+        }
+
+        @Override
+        public void holdCommit(HeldRequests until) {
+            hold(until);
+            beginWithoutCommit();
         }
 
         @Override

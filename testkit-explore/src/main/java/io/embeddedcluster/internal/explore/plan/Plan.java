@@ -67,9 +67,10 @@ public record Plan(List<Case> cases, List<Case> further) {
     /**
      * Plans the cases.
      *
+     * @param exceptAnywhere further names that the user leaves out, and that the test need not have
      * @throws PlanException if there is no case, or if a name in {@code except} fits no fault and no moment of the test
      */
-    public static Plan of(Baselines baselines, List<String> except, Timing timing) {
+    public static Plan of(Baselines baselines, List<String> except, List<String> exceptAnywhere, Timing timing) {
         requireFewSteps(baselines.first().counts().stepCount());
         requireOwnAddresses(baselines);
         List<Moment> moments = baselines.moments();
@@ -97,7 +98,11 @@ public record Plan(List<Case> cases, List<Case> further) {
             }
         }
         boolean hasOneClient = baselines.both().allMatch(Baseline::hasOneClient);
-        return of(timing.planned(moments), timing.plannedInSetUp(baselines.momentsOfSetUp()))
+        List<String> leftOut =
+                Stream.concat(except.stream(), exceptAnywhere.stream()).toList();
+        return of(
+                        DistinctMoments.of(timing.planned(moments), leftOut),
+                        DistinctMoments.of(timing.plannedInSetUp(baselines.momentsOfSetUp()), leftOut))
                 .postpone(planned -> hasOneClient && planned.faults().equals(LateRequest.NAME));
     }
 
@@ -159,7 +164,7 @@ public record Plan(List<Case> cases, List<Case> further) {
 
     /** {@return one case for each fault that the exploration leaves out, because it may hit the input of the test} */
     public static List<Case> spared(Baselines baselines, Timing timing) {
-        return spared(timing.planned(baselines.moments()));
+        return spared(DistinctMoments.of(timing.planned(baselines.moments()), List.of()));
     }
 
     private static List<Case> spared(List<Moment> moments) {
@@ -236,8 +241,9 @@ public record Plan(List<Case> cases, List<Case> further) {
         if (!all.isEmpty() && moment.role() == RequestRole.STARTS) {
             calls.put(1, Position.FIRST);
         } else if (!all.isEmpty()) {
-            calls.put(middle(all), Position.MIDDLE);
-            calls.putIfAbsent(all.get(all.size() - 1), Position.LAST);
+            List<Integer> working = working(moment, faultType);
+            calls.put(middle(working), Position.MIDDLE);
+            calls.putIfAbsent(working.getLast(), Position.LAST);
             calls.putIfAbsent(all.get(0), Position.FIRST);
             all.stream()
                     .sorted(Comparator.comparing(call -> !moment.unusualCalls().contains(call)))
@@ -254,6 +260,16 @@ public record Plan(List<Case> cases, List<Case> further) {
                 : moment.calls(faultType.side());
     }
 
+    /** {@return the targets that change or find data; all targets if none does} An empty answer is no call of the side {@code AFTER}. */
+    private static List<Integer> working(Moment moment, Option faultType) {
+        List<Integer> all = targets(moment, faultType);
+        List<Integer> working = all.stream()
+                .filter(call -> faultType.side() == FaultType.Side.AFTER
+                        || !moment.idleCalls().contains(call))
+                .toList();
+        return working.isEmpty() ? all : working;
+    }
+
     private static int middle(List<Integer> calls) {
         return calls.get((calls.size() - 1) / 2);
     }
@@ -267,7 +283,7 @@ public record Plan(List<Case> cases, List<Case> further) {
                         && !targets(moment, faultType).isEmpty())
                 .toList();
         return best.stream().flatMap(first -> {
-            int call = middle(targets(moment, first));
+            int call = middle(working(moment, first));
             return best.stream()
                     .filter(second -> second.side() == first.side())
                     .map(second -> new Case(

@@ -81,8 +81,15 @@ public final class Exchange {
         connection
                 .passage(
                         () -> serve(() -> answered(moment, atEdge)),
+                        canHoldCommit(moment),
                         error -> fail(moment.statement(), error, () -> answered(moment, null)))
                 .admit(atEdge);
+    }
+
+    private boolean canHoldCommit(SqlMoment moment) {
+        return moment.statement().verb().writes()
+                && !moment.committed().isEmpty()
+                && protocol.bytesBeforeCommit(request.bytes()) > 0;
     }
 
     private void serve(Runnable then) {
@@ -155,7 +162,7 @@ public final class Exchange {
         }
         node.history.update(this, operation(moment, detail, Outcome.INFO));
         connection
-                .passage(delivery, error -> {
+                .passage(delivery, false, error -> {
                     throw new IllegalStateException(
                             "the server has served the request, so " + error + " would be false");
                 })

@@ -59,6 +59,10 @@ final class SqlConnection implements Protocol.Server {
     /** Null if the server owes no answer. */
     private @Nullable Runnable whenAnswered;
 
+    /** The end of a request that the server has begun, and must not commit yet. */
+    private @Nullable ByteBuffer heldCommit;
+
+    private boolean holdsNextCommit;
     private boolean isAnswerHidden;
     private boolean isDemoted;
     private boolean getsUnaskedMessages;
@@ -158,7 +162,8 @@ final class SqlConnection implements Protocol.Server {
             case CONNECTING, HOLDS, ENDED -> {}
         }
         passEnds();
-        if (mode != Mode.ENDED && (whenAnswered != null || getsUnaskedMessages || mode == Mode.PASSES_BYTES)) {
+        if (mode != Mode.ENDED
+                && ((whenAnswered != null && heldCommit == null) || getsUnaskedMessages || mode == Mode.PASSES_BYTES)) {
             node.expecting.add(this);
         } else {
             node.expecting.remove(this);
@@ -257,7 +262,14 @@ final class SqlConnection implements Protocol.Server {
         protocol.expectAnswer(request);
         isAnswerHidden = isHidden;
         whenAnswered = then;
-        server().send(request.duplicate());
+        if (holdsNextCommit) {
+            holdsNextCommit = false;
+            int count = protocol.bytesBeforeCommit(request);
+            heldCommit = request.duplicate().position(request.position() + count);
+            server().send(request.slice(request.position(), count));
+        } else {
+            server().send(request.duplicate());
+        }
     }
 
     @Override
@@ -289,8 +301,12 @@ final class SqlConnection implements Protocol.Server {
         }
     }
 
-    /** {@return the way of a request or an answer through the edge} */
-    Passage passage(Runnable passing, Consumer<SqlError> failing) {
+    /**
+     * Returns the way of a request or an answer through the edge.
+     *
+     * @param canHoldCommit whether the passing begins a write that commits with its last bytes
+     */
+    Passage passage(Runnable passing, boolean canHoldCommit, Consumer<SqlError> failing) {
         return new Passage(node.host) {
             @Override
             protected void pass() {
@@ -308,10 +324,20 @@ final class SqlConnection implements Protocol.Server {
             }
 
             @Override
+            protected void beginWithoutCommit() {
+                if (canHoldCommit) {
+                    holdsNextCommit = true;
+                    passing.run();
+                }
+            }
+
+            @Override
             protected void goOn() {
                 whenClientLeaves = () -> {};
                 mode = Mode.READS;
-                advanceAfter(passing);
+                ByteBuffer commit = heldCommit;
+                heldCommit = null;
+                advanceAfter(commit == null ? passing : () -> server().send(commit));
             }
 
             @Override

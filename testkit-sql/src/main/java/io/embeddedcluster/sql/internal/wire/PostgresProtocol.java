@@ -161,6 +161,18 @@ public final class PostgresProtocol implements Protocol {
         server.ask(additions == null ? request.bytes() : additions.bytes(), false, then);
     }
 
+    /** Outside of a transaction block, the Sync at the end of a request commits. */
+    @Override
+    public int bytesBeforeCommit(ByteBuffer request) {
+        ByteBuffer sync = PostgresMessages.of('S', "");
+        int count = request.remaining() - sync.remaining();
+        return count > 0
+                        && request.slice(request.position() + count, sync.remaining())
+                                .equals(sync)
+                ? count
+                : 0;
+    }
+
     @Override
     public void expectAnswer(ByteBuffer request) {
         session.beginAnswer();

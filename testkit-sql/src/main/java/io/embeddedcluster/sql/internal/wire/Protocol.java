@@ -69,6 +69,11 @@ public interface Protocol {
         server.ask(request.bytes(), false, then);
     }
 
+    /** {@return how many bytes of a request the server can execute without its commit} */
+    default int bytesBeforeCommit(ByteBuffer request) {
+        return 0;
+    }
+
     /** {@return the next message for the client; it has no bytes if it answers an addition of the link} */
     @Nullable
     ByteBuffer nextMessage(WaitingBytes ofServer);

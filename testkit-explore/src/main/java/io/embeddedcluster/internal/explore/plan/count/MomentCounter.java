@@ -52,6 +52,11 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
     private final Successors successors = new Successors();
 
     private final Set<String> lists = new LinkedHashSet<>();
+
+    /** The numbers of the last counted request of each connection, and of the requests that were in vain. */
+    private final Map<String, Long> lastRequests = new HashMap<>();
+
+    private final Set<Long> idle = new HashSet<>();
     private Runnable removal = () -> {};
     private boolean hasTestEnded;
     private long stepCount;
@@ -95,6 +100,17 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         return Optional.empty();
     }
 
+    @Override
+    public synchronized void inVain(Occurrence answer) {
+        if (answer.side() == FaultType.Side.AFTER && !hasTestEnded) {
+            Optional.ofNullable(lastRequests.remove(connectionOf(answer))).ifPresent(idle::add);
+        }
+    }
+
+    private static String connectionOf(Occurrence call) {
+        return call.request().peer() + call.request().api();
+    }
+
     /** The test waits for the answer at present if the client is its own. */
     @Override
     public synchronized Optional<Verdict> besideWork(Occurrence occurrence) {
@@ -119,6 +135,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 occurrence,
                 ++countedCount,
                 Optional.of(occurrence).filter(any -> any.caller().mayBeTest()).map(Occurrence::seen));
+        if (occurrence.side() == FaultType.Side.BEFORE) {
+            lastRequests.put(connectionOf(occurrence), call.number());
+        }
         countEachSubject(bySubject, occurrence::name, call);
         countEachSubject(ofAnyClient, occurrence::nameForAnyClient, call);
         count(wide, occurrence.wideName(), call);
@@ -199,7 +218,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         OwnCalls own = readers.ownCalls();
         Set<String> sendersOfInput = wide.values().stream()
                 .filter(tally -> tally.first().role() == RequestRole.SENDS
-                        && tally.moment("", List.of(), own, Set.of()).isInput())
+                        && tally.moment("", List.of(), own, Set.of(), idle).isInput())
                 .map(tally -> tally.first().request().clientId())
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toSet());
@@ -214,7 +233,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                         .filter(fault -> stalls.allow(fault, tally.first(), name))
                         .toList(),
                 own,
-                tally.mostCalls() > 2 ? successors.unusualCalls(name) : Set.of());
+                tally.mostCalls() > 2 ? successors.unusualCalls(name) : Set.of(),
+                idle);
         Function<Map<String, MomentTally>, Map<String, MomentCounts.Count>> copy = tallies -> {
             Map<String, MomentCounts.Count> counts = new LinkedHashMap<>();
             tallies.forEach((name, tally) -> counts.put(

@@ -12,7 +12,6 @@ import io.embeddedcluster.internal.moment.MomentNames;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.io.Serializable;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -93,6 +91,7 @@ public record MomentCounts(
      * @param faultTypes what can happen at the moment
      * @param inputCalls for each side, the numbers of the test's {@link OwnCalls}
      * @param unusualCalls the numbers of the calls after which the client has gone on in another way than usually
+     * @param idleCalls the numbers of the requests that have found nothing to read or to change, as an empty poll does
      * @param fingerprint equal for two moments that stand for the same occurrences, as the keys of one script do
      */
     public record Moment(
@@ -103,6 +102,7 @@ public record MomentCounts(
             List<Option> faultTypes,
             Map<FaultType.Side, Set<Integer>> inputCalls,
             Set<Integer> unusualCalls,
+            Set<Integer> idleCalls,
             long fingerprint)
             implements Serializable {
 
@@ -134,6 +134,7 @@ public record MomentCounts(
                     faultTypes.stream().filter(some).toList(),
                     inputCalls,
                     unusualCalls,
+                    idleCalls,
                     fingerprint);
         }
 
@@ -181,19 +182,7 @@ public record MomentCounts(
                 .filter(count -> count.moment().role().isWork() || other.hasOfApplication(count.widestName()))
                 .flatMap(count -> shared(count, other))
                 .forEach(moment -> shared.put(moment.name(), moment));
-        return withoutEqualMoments(shared.values());
-    }
-
-    /** One request is one moment, however many subjects it has. A thread can stand still only at the subject that its call shows. */
-    private static List<Moment> withoutEqualMoments(Collection<Moment> moments) {
-        return List.copyOf(moments.stream()
-                .collect(Collectors.toMap(
-                        Moment::fingerprint,
-                        moment -> moment,
-                        (first, next) ->
-                                next.faultTypes().size() > first.faultTypes().size() ? next : first,
-                        LinkedHashMap::new))
-                .values());
+        return List.copyOf(shared.values());
     }
 
     private boolean hasOfApplication(String widestName) {
@@ -296,6 +285,7 @@ public record MomentCounts(
                 moment.faultTypes(),
                 moment.inputCalls(),
                 moment.unusualCalls(),
+                moment.idleCalls(),
                 Moment.mix(moment.fingerprint(), other.fingerprint()));
     }
 }

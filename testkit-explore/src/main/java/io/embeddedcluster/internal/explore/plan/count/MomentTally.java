@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.explore.record.OwnCalls;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.moment.SeenCall;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The occurrences of one moment in one run. Threading: under the lock of its {@link MomentCounter}. */
 final class MomentTally {
@@ -34,6 +36,9 @@ final class MomentTally {
 
     /** By the number of the call. */
     private final Map<FaultType.Side, Map<Integer, SeenCall>> maybeOfTest = new EnumMap<>(FaultType.Side.class);
+
+    /** The {@link Call#number} of each call on the side {@code BEFORE}. */
+    private final List<Long> requests = new ArrayList<>();
 
     private long fingerprint;
 
@@ -79,14 +84,18 @@ final class MomentTally {
     private void count(Call call) {
         FaultType.Side side = call.occurrence().side();
         int number = counts.merge(side, 1, Integer::sum);
+        if (side == FaultType.Side.BEFORE) {
+            requests.add(call.number());
+        }
         fingerprint = MomentCounts.Moment.mix(fingerprint, call.number());
         call.ofTest()
                 .ifPresent(seen ->
                         maybeOfTest.computeIfAbsent(side, _ -> new HashMap<>()).put(number, seen));
     }
 
+    /** @param idle the {@link Call#number} of each request of the run that was in vain */
     MomentCounts.Moment moment(
-            String name, List<MomentCounts.Option> options, OwnCalls own, Set<Integer> unusualCalls) {
+            String name, List<MomentCounts.Option> options, OwnCalls own, Set<Integer> unusualCalls, Set<Long> idle) {
         Map<FaultType.Side, Set<Integer>> inputCalls = new EnumMap<>(FaultType.Side.class);
         maybeOfTest.forEach((side, all) -> inputCalls.put(
                 side,
@@ -102,6 +111,10 @@ final class MomentTally {
                 options,
                 inputCalls,
                 unusualCalls,
+                IntStream.rangeClosed(1, requests.size())
+                        .filter(call -> idle.contains(requests.get(call - 1)))
+                        .boxed()
+                        .collect(Collectors.toSet()),
                 fingerprint);
     }
 }
