@@ -21,6 +21,7 @@
     <module>outbox</module>
     <module>embedded-kafka</module>
     <module>bugs</module>
+    <module>reports</module>
   </modules>
 
   <properties>

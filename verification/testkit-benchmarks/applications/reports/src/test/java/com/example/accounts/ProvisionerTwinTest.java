@@ -1,0 +1,6 @@
+package com.example.accounts;
+
+import org.springframework.test.context.TestPropertySource;
+
+@TestPropertySource(properties = "corrected=true")
+class ProvisionerTwinTest extends ProvisionerTest {}

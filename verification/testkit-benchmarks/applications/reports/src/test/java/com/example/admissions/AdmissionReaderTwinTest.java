@@ -1,0 +1,6 @@
+package com.example.admissions;
+
+import org.springframework.test.context.TestPropertySource;
+
+@TestPropertySource(properties = "corrected=true")
+class AdmissionReaderTwinTest extends AdmissionReaderTest {}

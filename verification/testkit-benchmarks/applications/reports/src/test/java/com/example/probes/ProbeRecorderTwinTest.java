@@ -1,0 +1,6 @@
+package com.example.probes;
+
+import org.springframework.test.context.TestPropertySource;
+
+@TestPropertySource(properties = "corrected=true")
+class ProbeRecorderTwinTest extends ProbeRecorderTest {}

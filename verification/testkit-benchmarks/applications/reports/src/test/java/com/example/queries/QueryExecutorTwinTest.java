@@ -1,0 +1,6 @@
+package com.example.queries;
+
+import org.springframework.test.context.TestPropertySource;
+
+@TestPropertySource(properties = "corrected=true")
+class QueryExecutorTwinTest extends QueryExecutorTest {}

@@ -1,0 +1,6 @@
+package com.example.scheduler;
+
+import org.springframework.test.context.TestPropertySource;
+
+@TestPropertySource(properties = "corrected=true")
+class JobDaemonTwinTest extends JobDaemonTest {}

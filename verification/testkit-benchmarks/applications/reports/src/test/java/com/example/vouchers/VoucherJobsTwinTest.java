@@ -1,0 +1,6 @@
+package com.example.vouchers;
+
+import org.springframework.test.context.TestPropertySource;
+
+@TestPropertySource(properties = "corrected=true")
+class VoucherJobsTwinTest extends VoucherJobsTest {}

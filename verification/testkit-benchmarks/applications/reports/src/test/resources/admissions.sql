@@ -1,0 +1,1 @@
+create table patients (name varchar(100) primary key);

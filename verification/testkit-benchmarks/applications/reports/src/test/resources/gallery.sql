@@ -1,0 +1,1 @@
+create table thumbnails (id uuid primary key, photo varchar(100) not null);

@@ -1,0 +1,1 @@
+create table probes (name varchar(100) primary key);

@@ -1,0 +1,1 @@
+create table history (reading varchar(100) primary key);
