@@ -3,6 +3,7 @@ package io.embeddedcluster.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.embeddedcluster.internal.explore.setting.ExplorationSpec;
 import java.time.Duration;
 import java.util.Map;
@@ -16,7 +17,6 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -55,7 +55,7 @@ class OverlappingClaimsTest {
 
     @Test
     void claimWithALockPasses() {
-        assertThat(summary(LockedTestCase.class)).contains(" 1 passed, 0 with a bug");
+        assertThat(summary(LockedTestCase.class)).contains(" 0 with a bug, 0 not judged", "passed: second-replica");
     }
 
     @EnableScheduling
@@ -66,7 +66,8 @@ class OverlappingClaimsTest {
         @Value("${lock:}")
         String lock;
 
-        @Scheduled(fixedDelay = 500)
+        /** The first claim must not race with the insert of the test, so that each run claims the jobs in the same call. */
+        @Scheduled(initialDelay = 2_000, fixedDelay = 500)
         void mailOpenJobs() {
             JdbcTemplate jdbc = new JdbcTemplate(database);
             String claim =
@@ -79,7 +80,11 @@ class OverlappingClaimsTest {
     static class Database {
         @Bean
         DataSource dataSource(@Value("${url}") String url) {
-            return new DriverManagerDataSource(url, "test", "test");
+            HikariDataSource pool = new HikariDataSource();
+            pool.setJdbcUrl(url);
+            pool.setUsername("test");
+            pool.setPassword("test");
+            return pool;
         }
     }
 
@@ -100,7 +105,7 @@ class OverlappingClaimsTest {
             JdbcTemplate jdbc = new JdbcTemplate(database);
             jdbc.update("insert into jobs (item) values ('coat'), ('hat')");
 
-            await().pollDelay(Duration.ofSeconds(3))
+            await().pollDelay(Duration.ofSeconds(5))
                     .untilAsserted(() -> assertThat(jdbc.queryForList("select item from mails", String.class))
                             .containsExactlyInAnyOrder("coat", "hat"));
         }

@@ -101,6 +101,7 @@ class ExploredSuiteTest {
     void testThatReachesMorePlacesComesBeforeAShorterTest() {
         EngineExecutionResults results = run(
                 WideTestCase.class,
+                "junit.jupiter.extensions.autodetection.enabled=true",
                 ON,
                 WITHOUT_WORKERS,
                 "embeddedcluster.explore.minutes=0.001",
@@ -114,8 +115,9 @@ class ExploredSuiteTest {
         @Test
         @Override
         void aIsLong(RedisCluster redis) throws InterruptedException {
-            super.aIsLong(redis);
+            writeAKey(redis);
             retrying(redis, client -> client.sadd("wishes", "hat"));
+            Thread.sleep(2_000);
         }
     }
 
@@ -133,7 +135,7 @@ class ExploredSuiteTest {
             writeAKey(redis);
         }
 
-        private static void writeAKey(RedisCluster redis) {
+        static void writeAKey(RedisCluster redis) {
             retrying(redis, client -> assertThat(client.sadd("cart", "coat")).isLessThan(2));
         }
     }

@@ -52,28 +52,29 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
 
         private void add(Member member) {
             if (member.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS)) {
-                removals.add(member.engine().edges().install("the use of the cluster", node -> noting(member)));
+                note(ClusterParts.of(member.cluster()), () -> used.add(member));
             } else {
                 used.add(member);
             }
         }
 
-        /** An idle consumer of another test also asks for messages. */
-        private RequestRule noting(Member member) {
-            SystemTraffic traffic = ClusterParts.of(member.cluster()).traffic();
-            return new RequestRule() {
+        /** Notes the places of a cluster. An idle consumer of another test also asks for messages. */
+        void note(ClusterParts cluster, Runnable whenUsed) {
+            SystemTraffic traffic = cluster.traffic();
+            RequestRule rule = new RequestRule() {
                 @Override
                 public AnswerVerdict onAnswer(EdgeRequest request) {
                     RequestRole role = traffic.role(request.api());
                     if (!request.isFromNode()
                             && role != RequestRole.NONE
                             && !(role == RequestRole.RECEIVES && request.isInVain())) {
-                        used.add(member);
+                        whenUsed.run();
                         notePlace(request);
                     }
                     return AnswerVerdict.PASS;
                 }
             };
+            removals.add(cluster.engine().edges().install("the use of the cluster", _ -> rule));
         }
 
         private void notePlace(EdgeRequest request) {
@@ -124,6 +125,11 @@ record UsedClusters(List<Member> members, Optional<HostedApplication> applicatio
     /** Executes a test method, and notes what it uses. If the method uses no cluster, its application can have done all its work in the setup. */
     static void watch(Invocation<Void> test, ExtensionContext context) throws Throwable {
         Watch watch = new Watch();
+        TestWorlds.declarations(context).stream()
+                .flatMap(declaration -> declaration.runningCluster().stream())
+                .map(ClusterParts::of)
+                .filter(cluster -> cluster.engine().capabilities().contains(NodeCapability.REQUEST_FAULTS))
+                .forEach(cluster -> watch.note(cluster, () -> {}));
         List<Member> ofSetUp = endSetUp(context);
         if (!RunningClusters.all().isEmpty()) {
             JunitWorkers.startEarly(context);

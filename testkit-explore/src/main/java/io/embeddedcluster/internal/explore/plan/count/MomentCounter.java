@@ -14,8 +14,10 @@ import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.source.TestStack;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,10 +55,8 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     private final Set<String> lists = new LinkedHashSet<>();
 
-    /** The numbers of the last counted request of each connection, and of the requests that were in vain. */
-    private final Map<String, Long> lastRequests = new HashMap<>();
-
-    private final Set<Long> idle = new HashSet<>();
+    private final Map<String, Occurrence> lastRequests = new HashMap<>();
+    private final Set<Occurrence> idle = Collections.newSetFromMap(new IdentityHashMap<>());
     private Runnable removal = () -> {};
     private boolean hasTestEnded;
     private long stepCount;
@@ -86,6 +86,9 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
         }
         wrongAddresses.add(occurrence);
         stalls.add(occurrence);
+        if (occurrence.side() == FaultType.Side.BEFORE) {
+            lastRequests.put(connectionOf(occurrence), occurrence);
+        }
 
         if (hasTestEnded) {
             late.add(new Late(occurrence, System.nanoTime()));
@@ -102,7 +105,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
 
     @Override
     public synchronized void inVain(Occurrence answer) {
-        if (answer.side() == FaultType.Side.AFTER && !hasTestEnded) {
+        if (answer.side() == FaultType.Side.AFTER) {
             Optional.ofNullable(lastRequests.remove(connectionOf(answer))).ifPresent(idle::add);
         }
     }
@@ -135,9 +138,6 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 occurrence,
                 ++countedCount,
                 Optional.of(occurrence).filter(any -> any.caller().mayBeTest()).map(Occurrence::seen));
-        if (occurrence.side() == FaultType.Side.BEFORE) {
-            lastRequests.put(connectionOf(occurrence), call.number());
-        }
         countEachSubject(bySubject, occurrence::name, call);
         countEachSubject(ofAnyClient, occurrence::nameForAnyClient, call);
         count(wide, occurrence.wideName(), call);

@@ -37,8 +37,8 @@ final class MomentTally {
     /** By the number of the call. */
     private final Map<FaultType.Side, Map<Integer, SeenCall>> maybeOfTest = new EnumMap<>(FaultType.Side.class);
 
-    /** The {@link Call#number} of each call on the side {@code BEFORE}. */
-    private final List<Long> requests = new ArrayList<>();
+    /** The calls on the side {@code BEFORE}. */
+    private final List<Occurrence> requests = new ArrayList<>();
 
     private long fingerprint;
 
@@ -85,7 +85,7 @@ final class MomentTally {
         FaultType.Side side = call.occurrence().side();
         int number = counts.merge(side, 1, Integer::sum);
         if (side == FaultType.Side.BEFORE) {
-            requests.add(call.number());
+            requests.add(call.occurrence());
         }
         fingerprint = MomentCounts.Moment.mix(fingerprint, call.number());
         call.ofTest()
@@ -93,9 +93,13 @@ final class MomentTally {
                         maybeOfTest.computeIfAbsent(side, _ -> new HashMap<>()).put(number, seen));
     }
 
-    /** @param idle the {@link Call#number} of each request of the run that was in vain */
+    /** @param idle the requests of the run that were in vain, by their identity */
     MomentCounts.Moment moment(
-            String name, List<MomentCounts.Option> options, OwnCalls own, Set<Integer> unusualCalls, Set<Long> idle) {
+            String name,
+            List<MomentCounts.Option> options,
+            OwnCalls own,
+            Set<Integer> unusualCalls,
+            Set<Occurrence> idle) {
         Map<FaultType.Side, Set<Integer>> inputCalls = new EnumMap<>(FaultType.Side.class);
         maybeOfTest.forEach((side, all) -> inputCalls.put(
                 side,

@@ -28,8 +28,10 @@ import org.springframework.retry.support.RetryTemplate;
 class Provisioner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Provisioner.class);
-    private static final RetryTemplate RETRY =
-            RetryTemplate.builder().withTimeout(Duration.ofMinutes(1)).fixedBackoff(500).build();
+    private static final RetryTemplate RETRY = RetryTemplate.builder()
+            .withTimeout(Duration.ofMinutes(1))
+            .fixedBackoff(500)
+            .build();
     private static final String SIGN_UP = """
             with added as (insert into signups values (?) on conflict do nothing)
             select pg_notify('signups', '')""";
@@ -65,12 +67,16 @@ class Provisioner {
     private void run() {
         try {
             if (corrected) {
-                RetryTemplate.builder().infiniteRetry().fixedBackoff(500).build().execute(_ -> {
-                    if (running) {
-                        work();
-                    }
-                    return null;
-                });
+                RetryTemplate.builder()
+                        .infiniteRetry()
+                        .fixedBackoff(500)
+                        .build()
+                        .execute(_ -> {
+                            if (running) {
+                                work();
+                            }
+                            return null;
+                        });
             } else {
                 work();
             }

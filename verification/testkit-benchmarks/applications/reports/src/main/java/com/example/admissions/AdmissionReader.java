@@ -31,8 +31,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 class AdmissionReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionReader.class);
-    private static final RetryTemplate RETRY =
-            RetryTemplate.builder().withTimeout(Duration.ofMinutes(1)).fixedBackoff(500).build();
+    private static final RetryTemplate RETRY = RetryTemplate.builder()
+            .withTimeout(Duration.ofMinutes(1))
+            .fixedBackoff(500)
+            .build();
 
     private final ActiveMQConnectionFactory broker;
     private final JdbcTemplate database;

@@ -22,8 +22,10 @@ import org.springframework.retry.support.RetryTemplate;
 @SpringBootApplication
 class Gallery {
 
-    private static final RetryTemplate RETRY =
-            RetryTemplate.builder().withTimeout(Duration.ofMinutes(1)).fixedBackoff(500).build();
+    private static final RetryTemplate RETRY = RetryTemplate.builder()
+            .withTimeout(Duration.ofMinutes(1))
+            .fixedBackoff(500)
+            .build();
 
     private final RabbitTemplate rabbit;
     private final JdbcTemplate database;

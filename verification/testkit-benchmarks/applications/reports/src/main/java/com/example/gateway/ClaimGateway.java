@@ -27,8 +27,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 class ClaimGateway {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClaimGateway.class);
-    private static final RetryTemplate RETRY =
-            RetryTemplate.builder().withTimeout(Duration.ofMinutes(1)).fixedBackoff(500).build();
+    private static final RetryTemplate RETRY = RetryTemplate.builder()
+            .withTimeout(Duration.ofMinutes(1))
+            .fixedBackoff(500)
+            .build();
 
     private final JmsTemplate jms;
     private final JdbcTemplate database;

@@ -33,8 +33,10 @@ import org.springframework.retry.support.RetryTemplate;
 class Grader {
 
     private static final Logger LOG = LoggerFactory.getLogger(Grader.class);
-    private static final RetryTemplate RETRY =
-            RetryTemplate.builder().withTimeout(Duration.ofMinutes(1)).fixedBackoff(500).build();
+    private static final RetryTemplate RETRY = RetryTemplate.builder()
+            .withTimeout(Duration.ofMinutes(1))
+            .fixedBackoff(500)
+            .build();
 
     private final RabbitTemplate rabbit;
     private final CachingConnectionFactory broker;

@@ -51,10 +51,14 @@ class QueryExecutor {
     private void run() {
         try {
             if (corrected) {
-                RetryTemplate.builder().infiniteRetry().fixedBackoff(500).build().execute(_ -> {
-                    consume();
-                    return null;
-                });
+                RetryTemplate.builder()
+                        .infiniteRetry()
+                        .fixedBackoff(500)
+                        .build()
+                        .execute(_ -> {
+                            consume();
+                            return null;
+                        });
             } else {
                 consume();
             }

@@ -26,8 +26,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 class VoucherJobs {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoucherJobs.class);
-    private static final RetryTemplate RETRY =
-            RetryTemplate.builder().withTimeout(Duration.ofMinutes(1)).fixedBackoff(500).build();
+    private static final RetryTemplate RETRY = RetryTemplate.builder()
+            .withTimeout(Duration.ofMinutes(1))
+            .fixedBackoff(500)
+            .build();
 
     private final StringRedisTemplate redis;
     private final JdbcTemplate database;

@@ -41,7 +41,7 @@ class QueryExecutorTest {
 
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptions()
-                .untilAsserted(() -> assertThat(redis.opsForHash().keys("answers"))
-                        .containsExactlyInAnyOrderElementsOf(QUERIES));
+                .untilAsserted(() ->
+                        assertThat(redis.opsForHash().keys("answers")).containsExactlyInAnyOrderElementsOf(QUERIES));
     }
 }
