@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -103,10 +102,11 @@ class RedisHistoryTest {
     }
 
     @Test
-    void eachRequestOfALongPipelineGetsItsOwnReply() {
+    void eachRequestOfALongPipelineGetsItsOwnReply() throws IOException {
         redis.history().start();
-        try (Pipeline pipeline = client.pipelined()) {
-            IntStream.range(0, 5_000).forEach(i -> pipeline.incr("count"));
+        try (Socket pipeline = socket()) {
+            send(pipeline, "INCR count\r\n".repeat(5_000));
+            assertThat(replies(pipeline, 5_000)).endsWith(":5000");
         }
 
         assertThat(lines())
