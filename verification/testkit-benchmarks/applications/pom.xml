@@ -14,7 +14,7 @@
   <name>testkit-benchmark-applications</name>
   <description>Applications and their tests, as users write them. Not published.</description>
 
-  <!-- Only the benchmark runs these tests. They must also work with the jars of an earlier commit. -->
+  <!-- The benchmark runs these tests, except those of the reports. They must also work with the jars of an earlier commit. -->
   <modules>
     <module>plain</module>
     <module>spring</module>
