@@ -45,11 +45,6 @@ class RedisHistoryTest {
         return connected;
     }
 
-    private Socket socket() throws IOException {
-        HostAndPort address = HostAndPort.from(server.address());
-        return new Socket(address.getHost(), address.getPort());
-    }
-
     private static void send(Socket socket, String requests) throws IOException {
         socket.getOutputStream().write(requests.getBytes(UTF_8));
     }
@@ -104,7 +99,7 @@ class RedisHistoryTest {
     @Test
     void eachRequestOfALongPipelineGetsItsOwnReply() throws IOException {
         redis.history().start();
-        try (Socket pipeline = socket()) {
+        try (Socket pipeline = RawConnections.to(server)) {
             send(pipeline, "INCR count\r\n".repeat(5_000));
             assertThat(replies(pipeline, 5_000)).endsWith(":5000");
         }
@@ -118,7 +113,7 @@ class RedisHistoryTest {
     @Test
     void requestsBehindABlockingCommandAreOpenUntilTheirReplies() throws IOException {
         redis.history().start();
-        try (Socket worker = socket()) {
+        try (Socket worker = RawConnections.to(server)) {
             send(worker, "BLPOP jobs 0\r\nINCR done\r\n");
             awaitOperations(2);
             assertThat(lines()).containsExactly("blpop jobs INFO arguments=[\"0\"]", "incr done INFO");
@@ -133,7 +128,7 @@ class RedisHistoryTest {
 
     @Test
     void aHistoryCanBeginInTheMiddleOfARequestBehindABlockingCommand() throws IOException {
-        try (Socket worker = socket()) {
+        try (Socket worker = RawConnections.to(server)) {
             send(worker, "BLPOP jobs 0\r\n*2\r\n$4\r\nINCR\r\n$4\r\ndo");
             redis.await().until("the worker waits", () -> client.clientList().contains("cmd=blpop"));
             redis.history().start();
@@ -171,7 +166,7 @@ class RedisHistoryTest {
 
     @Test
     void aHistoryThatBeginsInsideATransactionDoesNotGuessResults() throws IOException {
-        try (Socket socket = socket()) {
+        try (Socket socket = RawConnections.to(server)) {
             send(socket, "MULTI\r\nINCR a\r\n");
             assertThat(replies(socket, 2)).endsWith("+QUEUED");
             redis.history().start();
@@ -210,7 +205,7 @@ class RedisHistoryTest {
     @Test
     void suppressedRepliesAndMalformedRequestsShiftNoReply() throws IOException {
         redis.history().start();
-        try (Socket socket = socket()) {
+        try (Socket socket = RawConnections.to(server)) {
             send(socket, "CLIENT REPLY SKIP\r\nINCR a\r\nINCR a\r\nMIGRATE\r\n*1\r\nnonsense\r\n");
             assertThat(replies(socket, 4)).hasSize(3).startsWith(":2");
         }
@@ -239,7 +234,7 @@ class RedisHistoryTest {
                 "ACL SETUSER shop >secret",
                 "LOGIN secret",
                 "QUIT");
-        try (Socket socket = socket()) {
+        try (Socket socket = RawConnections.to(server)) {
             send(socket, String.join("\r\n", requests) + "\r\n");
             assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
                     .contains("secret");
