@@ -31,7 +31,8 @@ import java.util.Properties;
  * }
  * }</pre>
  *
- * <p>After the cluster is closed, methods that change it or read its state throw an {@link IllegalStateException}.
+ * <p>After the cluster is closed, methods that change it or read its state throw an {@link IllegalStateException}. So do the methods that need
+ * brokers, if the cluster has no brokers.
  *
  * <p>Threading: any thread, several at a time.
  */
@@ -62,11 +63,7 @@ public final class Cluster implements RunningCluster {
         return new ClusterBuilder();
     }
 
-    /**
-     * Returns the addresses of all brokers, running or not, for the {@code bootstrap.servers} of a client.
-     *
-     * @throws IllegalStateException if the cluster has no brokers
-     */
+    /** {@return the addresses of all brokers, running or not, for the {@code bootstrap.servers} of a client} */
     public String bootstrapServers() {
         KafkaFaults.requireBrokers(engine);
         return String.join(",", brokers().stream().map(ClusterNode::address).toList());
@@ -82,11 +79,7 @@ public final class Cluster implements RunningCluster {
         return engine.quorumConnectString();
     }
 
-    /**
-     * Returns the properties with which any Kafka client finds the brokers, and the schema registry if there is one.
-     *
-     * @throws IllegalStateException if the cluster has no brokers
-     */
+    /** {@return the properties with which any Kafka client finds the brokers, and the schema registry if there is one} */
     public Properties clientProperties() {
         Properties properties = new Properties();
         properties.putAll(engine.clientSettings());
@@ -132,12 +125,7 @@ public final class Cluster implements RunningCluster {
         return engine.zooKeeperSettings();
     }
 
-    /**
-     * Returns Kafka's cluster id.
-     *
-     * @throws IllegalStateException if the cluster has no brokers
-     * @throws ClusterStateException if no broker answers
-     */
+    /** {@return Kafka's cluster id} Throws a {@link ClusterStateException} if no broker answers. */
     public String clusterId() {
         KafkaFaults.requireBrokers(engine);
         return metadata.clusterId();
@@ -221,12 +209,7 @@ public final class Cluster implements RunningCluster {
         return topics.leaderOf(topic, partition);
     }
 
-    /**
-     * Returns the current controller.
-     *
-     * @throws IllegalStateException if the cluster has no brokers
-     * @throws ClusterStateException if there is no controller
-     */
+    /** {@return the current controller} Throws a {@link ClusterStateException} if there is no controller. */
     public Broker controller() {
         KafkaFaults.requireBrokers(engine);
         return metadata.controller();
@@ -289,7 +272,6 @@ public final class Cluster implements RunningCluster {
     /**
      * Creates a topic, and returns when each partition has a leader and every broker knows the topic.
      *
-     * @throws IllegalStateException if the cluster has no brokers, or is closed
      * @throws IllegalArgumentException if the cluster refuses the topic
      * @throws ClusterStateException if the topic was not created in time
      */
@@ -301,7 +283,6 @@ public final class Cluster implements RunningCluster {
     /**
      * Deletes a topic, and returns when no running broker knows it any more.
      *
-     * @throws IllegalStateException if the cluster has no brokers, or is closed
      * @throws IllegalArgumentException if there is no such topic, or the cluster refuses to delete it
      * @throws ClusterStateException if the topic was not deleted in time
      */
@@ -312,7 +293,6 @@ public final class Cluster implements RunningCluster {
     /**
      * Returns the current state of a topic.
      *
-     * @throws IllegalStateException if the cluster has no brokers
      * @throws IllegalArgumentException if there is no such topic
      * @throws ClusterStateException if no broker answers
      */
