@@ -42,6 +42,8 @@ final class MessageEmitter {
         source.line("package " + MESSAGE_PACKAGE + ";").blank();
         for (String imported : List.of(
                 WIRE_PACKAGE + ".MessageType",
+                WIRE_PACKAGE + ".Part",
+                WIRE_PACKAGE + ".PartList",
                 WIRE_PACKAGE + ".RawTaggedField",
                 WIRE_PACKAGE + ".Records",
                 WIRE_PACKAGE + ".RefusalConsumer",
@@ -137,9 +139,14 @@ final class MessageEmitter {
         emitHashCode(fields);
         emitToString(struct, fields);
         if (message.isRequest()) {
-            emitTelling("tellSubjects(SubjectConsumer subjects)", new SubjectCode(message).of(struct));
+            emitOverride("void tellSubjects(SubjectConsumer subjects)", new SubjectCode(message).of(struct));
         } else if (message.isResponse()) {
-            emitTelling("tellRefusals(RefusalConsumer subjects)", new ErrorReportingCode(message).of(struct));
+            emitOverride("void tellRefusals(RefusalConsumer subjects)", new ErrorReportingCode(message).of(struct));
+        }
+        if (message.isRequest() || message.isResponse()) {
+            PartCode parts = new PartCode(message);
+            emitOverride("Part part(Part enclosing)", parts.name(struct));
+            emitOverride("List<PartList<?>> partLists()", parts.lists(struct));
         }
     }
 
@@ -310,9 +317,9 @@ final class MessageEmitter {
         source.line("}");
     }
 
-    private void emitTelling(String method, List<String> statements) {
+    private void emitOverride(String method, List<String> statements) {
         if (!statements.isEmpty()) {
-            source.blank().line("@Override").line("public void " + method + " {");
+            source.blank().line("@Override").line("public " + method + " {");
             statements.forEach(source::line);
             source.line("}");
         }

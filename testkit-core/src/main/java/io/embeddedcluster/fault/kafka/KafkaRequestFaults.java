@@ -19,6 +19,14 @@ public interface KafkaRequestFaults extends RequestFaults<KafkaRequestFaults> {
     KafkaRequestFaults topic(String topic);
 
     /**
+     * Selects only requests that name this partition, and requests of fetch sessions that contain it.
+     *
+     * @param partition the index, from 0
+     * @throws IllegalArgumentException if requests of this kind never name a partition
+     */
+    KafkaRequestFaults partition(String topic, int partition);
+
+    /**
      * Selects only requests that name this group.
      *
      * @throws IllegalArgumentException if requests of this kind never name a group
@@ -40,6 +48,11 @@ public interface KafkaRequestFaults extends RequestFaults<KafkaRequestFaults> {
      */
     Fault throttle(Duration time);
 
-    /** Answers the request with an error, and does not serve it. */
+    /**
+     * Answers the selected topic, partition or group with an error, and serves only the rest of the request. Without such a selection, the error hits
+     * the whole request. So does an error that Kafka gives only to a whole request, such as {@code NOT_COORDINATOR} for the partitions of a commit.
+     *
+     * @throws IllegalArgumentException if the error would hit one topic or partition of a {@code SHARE_FETCH}
+     */
     Fault answer(KafkaError error);
 }

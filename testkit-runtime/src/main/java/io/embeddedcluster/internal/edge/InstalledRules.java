@@ -33,10 +33,20 @@ public final class InstalledRules {
         return entries.isEmpty() ? null : new InstalledRules(entries, present.defects);
     }
 
-    /** Returns what happens to a request. */
+    /** Returns what happens to a request. If a rule refuses a part of it, the later rules decide about the other parts. */
     public RequestVerdict onRequest(EdgeRequest request) {
-        for (Entry entry : entries) {
-            RequestVerdict verdict = ask(entry, request, RequestVerdict.PASS, rule -> rule.onRequest(request));
+        return onRequest(request, 0);
+    }
+
+    private RequestVerdict onRequest(EdgeRequest request, int firstIndex) {
+        for (int i = firstIndex; i < entries.size(); i++) {
+            RequestVerdict verdict = ask(entries.get(i), request, RequestVerdict.PASS, rule -> rule.onRequest(request));
+            if (verdict instanceof Verdict.RefusePart refusal) {
+                EdgeRequest rest = request.without(refusal.part());
+                return rest.parts().isEmpty()
+                        ? refusal
+                        : new Verdict.RefusePart(refusal.part(), refusal.error(), onRequest(rest, i + 1));
+            }
             if (!verdict.isPass()) {
                 return verdict;
             }

@@ -12,6 +12,7 @@ public sealed interface RequestVerdict extends Verdict
                 Verdict.Drop,
                 Verdict.DeliverTwice,
                 Verdict.AnswerWithError,
+                Verdict.RefusePart,
                 Verdict.Reset,
                 Verdict.LateReset,
                 Verdict.Close {

@@ -26,6 +26,8 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
 
         void answerWithError(String error);
 
+        void refusePart(RequestPart part, String error);
+
         void reset();
 
         void resetLater(Duration time);
@@ -132,6 +134,20 @@ public sealed interface Verdict permits RequestVerdict, AnswerVerdict {
         @Override
         public void carryOut(Actions actions) {
             actions.answerWithError(error);
+        }
+    }
+
+    /**
+     * The client gets an error for one part of its request.
+     *
+     * @param error the name of the error in the client's protocol
+     * @param ofRest what happens to the other parts
+     */
+    record RefusePart(RequestPart part, String error, RequestVerdict ofRest) implements RequestVerdict {
+        @Override
+        public void carryOut(Actions actions) {
+            actions.refusePart(part, error);
+            ofRest.carryOut(actions);
         }
     }
 

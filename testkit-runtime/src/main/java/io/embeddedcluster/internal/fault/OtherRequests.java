@@ -14,13 +14,23 @@ final class OtherRequests {
     private final Set<RequestSubject> subjects = new LinkedHashSet<>();
     private final Set<String> apis = new LinkedHashSet<>();
 
-    /** @param hasChosenApi whether the request has the chosen name, and only another subject */
-    synchronized void add(EdgeRequest request, boolean hasChosenApi) {
+    /**
+     * Notes one request.
+     *
+     * @param hasChosenApi whether the request has the chosen name, and only another subject
+     * @param chosenKinds the kinds of subjects by which the fault chooses
+     */
+    synchronized void add(EdgeRequest request, boolean hasChosenApi, Set<String> chosenKinds) {
         if (apis.size() < MOST_SHOWN) {
             apis.add(request.api());
         }
         if (hasChosenApi && subjects.size() < MOST_SHOWN) {
             request.subjects().stream().limit(MOST_SHOWN).forEach(subjects::add);
+            request.parts().stream()
+                    .flatMap(part -> part.subjects().stream())
+                    .filter(subject -> chosenKinds.contains(subject.kind()))
+                    .limit(MOST_SHOWN)
+                    .forEach(subjects::add);
             if (!request.clientId().isEmpty()) {
                 subjects.add(new RequestSubject("client id", request.clientId()));
             }

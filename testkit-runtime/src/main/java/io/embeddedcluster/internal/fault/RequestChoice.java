@@ -4,7 +4,9 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.edge.RequestVerdict;
+import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.Firing;
 import io.embeddedcluster.internal.engine.InjectedFault;
@@ -102,20 +104,37 @@ public final class RequestChoice {
 
     Fault disturb(
             String what, RequestVerdict ofRequest, AnswerVerdict ofAnswer, boolean killsNode, Runnable whenEnded) {
+        return disturb(what, new RequestFault(this::contains, firing, ofRequest, ofAnswer, killsNode), whenEnded);
+    }
+
+    /** The fault does not fire at a request that only mentions the part, as a fetch that ends the reading of a topic. */
+    Fault refusePart(String what, RequestPart part, String error) {
+        RequestVerdict refusal = new Verdict.RefusePart(part, error, RequestVerdict.PASS);
+        return disturb(
+                what,
+                new RequestFault(
+                        asked -> contains(asked) && asked.has(part), firing, refusal, AnswerVerdict.PASS, false),
+                () -> {});
+    }
+
+    private Fault disturb(String what, RequestFault wanted, Runnable whenEnded) {
         String description = describe(what);
-        if (killsNode) {
+        if (wanted.killsNode()) {
             active.require(NodeCapability.KILL, description);
         }
         OtherRequests others = new OtherRequests();
         Predicate<EdgeRequest> chosen = asked -> {
-            boolean isChosen = contains(asked);
+            boolean isChosen = wanted.chosen().test(asked);
             if (!isChosen) {
-                others.add(asked, apis.test(asked.api()));
+                others.add(asked, apis.test(asked.api()), about.keySet());
             }
             return isChosen;
         };
         InjectedFault injected = engine.edges()
-                .disturb(nodes, description, new RequestFault(chosen, firing, ofRequest, ofAnswer, killsNode));
+                .disturb(
+                        nodes,
+                        description,
+                        new RequestFault(chosen, firing, wanted.ofRequest(), wanted.ofAnswer(), wanted.killsNode()));
         Fault fault = active.add(description, FaultStep.Effect.FIRINGS, injected);
         active.explain(fault, others::explain, whenEnded);
         return fault;

@@ -5,6 +5,7 @@ import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.HeldRequests;
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.Firing;
@@ -123,6 +124,11 @@ public abstract class RequestInjector<S extends RequestFaults<S>> implements Req
     /** Makes the node answer with an error of this text or name instead of serving the request. */
     public final Fault answerWithError(String error) {
         return ofRequest("answer " + error, new Verdict.AnswerWithError(error));
+    }
+
+    /** Makes the node answer one part of the request with this error, and serve the other parts. */
+    protected final Fault answerPart(RequestPart part, Enum<?> error) {
+        return choice.refusePart("answer " + error.name(), part, error.name());
     }
 
     /** Makes the node serve the request, and ask the client to send no other request for this time. */

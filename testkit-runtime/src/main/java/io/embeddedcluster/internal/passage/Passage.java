@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.edge.AnswerVerdict;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.HeldRequests;
 import io.embeddedcluster.internal.edge.InstalledRules;
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.host.Host;
@@ -41,6 +42,11 @@ public abstract class Passage {
 
     /** Sends an error of the protocol instead. */
     protected abstract void refuse(String error);
+
+    /** Notes that a part of the request gets an error. Another step follows for the other parts. A protocol with parts must override this method. */
+    protected void refusePart(RequestPart part, String error) {
+        throw new IllegalStateException("the requests of this protocol have no parts");
+    }
 
     /** Resets the connection. */
     protected abstract void reset();
@@ -123,6 +129,11 @@ public abstract class Passage {
         @Override
         public void answerWithError(String error) {
             refuse(error);
+        }
+
+        @Override
+        public void refusePart(RequestPart part, String error) {
+            Passage.this.refusePart(part, error);
         }
 
         @Override

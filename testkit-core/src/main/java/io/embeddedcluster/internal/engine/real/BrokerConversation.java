@@ -1,17 +1,24 @@
 package io.embeddedcluster.internal.engine.real;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.engine.process.Conversation;
 import io.embeddedcluster.internal.engine.process.Frames;
 import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.server.PartlyRefused;
 import io.embeddedcluster.internal.kafka.wire.KafkaFrameDecoder;
+import io.embeddedcluster.internal.kafka.wire.RequestFrame;
+import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
 import io.embeddedcluster.internal.kafka.wire.WireFormatException;
+import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Kafka's protocol between one client and a real broker. Threading: the event loop of the node. */
 record BrokerConversation(RelayedExchanges exchanges, String peer, Consumer<RelayedRequest> whenAnswered)
@@ -74,7 +81,18 @@ record BrokerConversation(RelayedExchanges exchanges, String peer, Consumer<Rela
         }
     }
 
-    private record BrokerExchange(BrokerConversation talk, ByteBuffer frame, RelayedRequest read) implements Exchange {
+    private static final class BrokerExchange implements Exchange {
+
+        private final BrokerConversation talk;
+        private final ByteBuffer frame;
+        private final RelayedRequest read;
+        private @Nullable PartlyRefused<?, ?> partlyRefused;
+
+        BrokerExchange(BrokerConversation talk, ByteBuffer frame, RelayedRequest read) {
+            this.talk = talk;
+            this.frame = frame;
+            this.read = read;
+        }
 
         @Override
         public EdgeRequest atEdge() {
@@ -83,7 +101,16 @@ record BrokerConversation(RelayedExchanges exchanges, String peer, Consumer<Rela
 
         @Override
         public ByteBuffer request() {
-            return frame.duplicate();
+            if (partlyRefused == null) {
+                return frame.duplicate();
+            }
+            RequestFrame known = read.known().orElseThrow();
+            return joined(RequestFrame.encode(
+                    known.api(),
+                    known.version(),
+                    read.correlationId(),
+                    known.header().clientId(),
+                    partlyRefused.rest()));
         }
 
         @Override
@@ -100,7 +127,9 @@ record BrokerConversation(RelayedExchanges exchanges, String peer, Consumer<Rela
         public ByteBuffer answered(ByteBuffer response) {
             talk.exchanges.observe(read, body(response));
             talk.whenAnswered.accept(read);
-            return response;
+            return partlyRefused == null
+                    ? response
+                    : encoded(partlyRefused.withErrors(ResponseFrame.parse(body(response))));
         }
 
         @Override
@@ -110,9 +139,31 @@ record BrokerConversation(RelayedExchanges exchanges, String peer, Consumer<Rela
 
         @Override
         public Optional<ByteBuffer> refusal(String error) {
-            return talk.exchanges
-                    .refusal(read, ErrorCode.valueOf(error))
-                    .map(pieces -> Buffers.joined(pieces.toArray(ByteBuffer[]::new)));
+            return talk.exchanges.refusal(read, ErrorCode.valueOf(error)).map(BrokerExchange::joined);
+        }
+
+        @Override
+        public void refusePart(RequestPart part, String error) {
+            if (partlyRefused == null) {
+                partlyRefused = talk.exchanges.divide(read);
+            }
+            partlyRefused.refuse(part, ErrorCode.valueOf(error));
+        }
+
+        @Override
+        public Optional<ByteBuffer> responseWithoutServer() {
+            return partlyRefused == null
+                    ? Optional.empty()
+                    : partlyRefused.responseWithoutBroker().map(this::encoded);
+        }
+
+        private ByteBuffer encoded(WireMessage response) {
+            RequestFrame known = read.known().orElseThrow();
+            return joined(ResponseFrame.encode(known.api(), known.version(), read.correlationId(), response));
+        }
+
+        private static ByteBuffer joined(List<ByteBuffer> pieces) {
+            return Buffers.joined(pieces.toArray(ByteBuffer[]::new));
         }
     }
 }

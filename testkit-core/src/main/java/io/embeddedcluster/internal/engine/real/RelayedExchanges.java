@@ -12,8 +12,10 @@ import io.embeddedcluster.internal.kafka.login.LoginRules;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
+import io.embeddedcluster.internal.kafka.server.PartlyRefused;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
+import io.embeddedcluster.internal.kafka.server.RequestParts;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
@@ -84,6 +86,14 @@ final class RelayedExchanges {
     /** {@return the response that refuses everything in a request; empty if the client wants no response} */
     Optional<List<ByteBuffer>> refusal(RelayedRequest request, ErrorCode error) {
         return request.known().flatMap(known -> refusals.refusal(known, error));
+    }
+
+    /** {@return a request that has parts, so that the caller can refuse some of them} */
+    PartlyRefused<?, ?> divide(RelayedRequest request) {
+        return refusals.divide(
+                request.known().orElseThrow(),
+                topics.parts(request.body().orElseThrow()),
+                new RequestParts(topics::name));
     }
 
     boolean isInVain(RelayedRequest request, ByteBuffer response) {

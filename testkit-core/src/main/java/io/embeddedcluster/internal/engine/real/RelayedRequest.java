@@ -3,11 +3,13 @@ package io.embeddedcluster.internal.engine.real;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.kafka.server.MemberIds;
+import io.embeddedcluster.internal.kafka.server.RequestParts;
 import io.embeddedcluster.internal.kafka.server.RequestSubjects;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -55,18 +57,20 @@ record RelayedRequest(ByteBuffer bytes, String api, Optional<RequestFrame> known
         body.ifPresent(message -> {
             RequestSubjects named = new RequestSubjects(topics::name);
             message.tellSubjects(named);
+            topics.inSession(message).forEach(part -> part.tellTopic(named));
             subjects.addAll(named.all());
-            subjects.addAll(topics.inSession(message));
         });
         String clientId = known.map(request -> request.header().clientId()).orElse("");
         return new EdgeRequest(
-                api,
-                peer,
-                clientId == null ? "" : clientId,
-                NO_SESSION,
-                subjects,
-                false,
-                body.map(MemberIds::of).orElse(""),
-                false);
+                        api,
+                        peer,
+                        clientId == null ? "" : clientId,
+                        NO_SESSION,
+                        subjects,
+                        false,
+                        body.map(MemberIds::of).orElse(""),
+                        false)
+                .madeOf(new RequestParts(topics::name)
+                        .named(body.map(topics::parts).orElse(List.of())));
     }
 }

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.engine.real;
 
-import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.MemberIds;
-import io.embeddedcluster.internal.kafka.server.RequestSubjects;
+import io.embeddedcluster.internal.kafka.server.RequestParts;
+import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
@@ -14,9 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The names and ids of topics. The nodes in front of real brokers learn them from the responses that pass. A client that names a topic by its
@@ -32,9 +30,9 @@ final class RelayedTopics {
     private final Map<Uuid, String> names = new TreeMap<>();
     private final Map<String, Uuid> ids = new TreeMap<>();
     private final Map<List<Object>, Integer> leaderEpochs = new LinkedHashMap<>();
-    private final Map<Object, SortedSet<RequestSubject>> sessions = new LinkedHashMap<>() {
+    private final Map<Object, List<Part>> sessions = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Object, SortedSet<RequestSubject>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Object, List<Part>> eldest) {
             return size() > MOST_SESSIONS;
         }
     };
@@ -71,30 +69,33 @@ final class RelayedTopics {
         });
     }
 
-    /** Remembers the topics of a fetch session. Later requests of the session name only changes. */
+    /** Remembers the partitions of a fetch session. Later requests of the session name only changes. */
     void learn(FetchRequest request, FetchResponse response) {
         if (response.sessionId() != 0) {
             learn(response.sessionId(), request);
         }
     }
 
-    /** Remembers the topics of a share session. */
+    /** Remembers the partitions of a share session. */
     void learn(ShareFetchRequest request) {
         learn(MemberIds.of(request), request);
     }
 
     private void learn(Object session, WireMessage request) {
-        RequestSubjects named = new RequestSubjects(this::name);
-        request.tellSubjects(named);
-        sessions.computeIfAbsent(session, id -> new TreeSet<>()).addAll(named.all());
+        sessions.put(session, parts(request));
     }
 
-    /** {@return the topics of the fetch session or the share session to which a request belongs} */
-    SortedSet<RequestSubject> inSession(WireMessage request) {
-        return request instanceof FetchRequest fetch
-                ? sessions.getOrDefault(fetch.sessionId(), new TreeSet<>())
-                : request instanceof ShareFetchRequest
-                        ? sessions.getOrDefault(MemberIds.of(request), new TreeSet<>())
-                        : new TreeSet<>();
+    /** {@return the innermost parts of a request, with the partitions of its session} */
+    List<Part> parts(WireMessage request) {
+        return RequestParts.of(request, inSession(request));
+    }
+
+    /** {@return the partitions of the fetch session or the share session to which a request belongs} */
+    List<Part> inSession(WireMessage request) {
+        return switch (request) {
+            case FetchRequest fetch -> sessions.getOrDefault(fetch.sessionId(), List.of());
+            case ShareFetchRequest fetch -> sessions.getOrDefault(MemberIds.of(fetch), List.of());
+            default -> List.of();
+        };
     }
 }

@@ -5,13 +5,17 @@ import io.embeddedcluster.fault.KafkaError;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import io.embeddedcluster.internal.fault.RequestInjector;
 import io.embeddedcluster.internal.kafka.model.TopicName;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,8 +27,13 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
     enum Subject {
         CLIENT_ID,
         TOPIC,
+        PARTITION,
         GROUP,
         TRANSACTIONAL_ID;
+
+        RequestSubject named(String name) {
+            return new RequestSubject(toString(), name);
+        }
 
         /** {@return the kind of {@link RequestSubject}} */
         @Override
@@ -33,15 +42,41 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
         }
     }
 
+    /** These requests name topics, but no partitions. A heartbeat only reports the partitions that its member has. */
+    private static final Set<KafkaRequest> WITHOUT_PARTITIONS = EnumSet.of(
+            KafkaRequest.METADATA,
+            KafkaRequest.CREATE_TOPICS,
+            KafkaRequest.DELETE_TOPICS,
+            KafkaRequest.CREATE_PARTITIONS,
+            KafkaRequest.DESCRIBE_TOPIC_PARTITIONS,
+            KafkaRequest.DELETE_SHARE_GROUP_OFFSETS,
+            KafkaRequest.CONSUMER_GROUP_HEARTBEAT,
+            KafkaRequest.SHARE_GROUP_HEARTBEAT,
+            KafkaRequest.STREAMS_GROUP_HEARTBEAT);
+
     private final KafkaRequest request;
+    private final Map<Subject, String> chosen;
 
     KafkaRequests(KafkaRequest request, RequestChoice choice) {
+        this(request, choice, Map.of());
+    }
+
+    private KafkaRequests(KafkaRequest request, RequestChoice choice, Map<Subject, String> chosen) {
         super(choice);
         this.request = request;
+        this.chosen = chosen;
     }
 
     /** {@return the names that requests of this kind can have} */
     static Set<Subject> subjects(KafkaRequest request) {
+        Set<Subject> subjects = subjectsAbovePartitions(request);
+        if (subjects.contains(Subject.TOPIC) && !WITHOUT_PARTITIONS.contains(request)) {
+            subjects.add(Subject.PARTITION);
+        }
+        return subjects;
+    }
+
+    private static Set<Subject> subjectsAbovePartitions(KafkaRequest request) {
         return switch (request) {
             case PRODUCE, ADD_PARTITIONS_TO_TXN ->
                 EnumSet.of(Subject.CLIENT_ID, Subject.TOPIC, Subject.TRANSACTIONAL_ID);
@@ -108,7 +143,7 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
 
     @Override
     protected KafkaRequestFaults with(RequestChoice other) {
-        return new KafkaRequests(request, other);
+        return new KafkaRequests(request, other, chosen);
     }
 
     @Override
@@ -118,11 +153,27 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
 
     @Override
     public KafkaRequestFaults topic(String topic) {
+        requireOneTopic(topic);
+        return about(Subject.TOPIC, topic);
+    }
+
+    @Override
+    public KafkaRequestFaults partition(String topic, int partition) {
+        requireOneTopic(topic);
+        if (topic.isEmpty() || partition < 0) {
+            throw new IllegalArgumentException(
+                    "partition: " + topic + " " + partition + " (expected: the name of a topic, and an index from 0)");
+        }
+        String name = new TopicPartition(topic, partition).toString();
+        RequestPart wanted = new RequestPart(Set.of(Subject.PARTITION.named(name)));
+        return about(Subject.PARTITION, name, asked -> asked.has(wanted));
+    }
+
+    private static void requireOneTopic(String topic) {
         if (!topic.isEmpty() && TopicName.complaint(topic).isPresent()) {
             throw new IllegalArgumentException(
                     "topic: " + topic + " (expected: the name of one topic, with letters, digits, '.', '_' and '-')");
         }
-        return about(Subject.TOPIC, topic);
     }
 
     @Override
@@ -136,7 +187,7 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
     }
 
     private KafkaRequestFaults about(Subject subject, String name) {
-        RequestSubject wanted = new RequestSubject(subject.toString(), name);
+        RequestSubject wanted = subject.named(name);
         return about(subject, name, asked -> asked.subjects().contains(wanted));
     }
 
@@ -147,7 +198,10 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                     + " (expected: a choice by "
                     + possible.stream().map(Subject::toString).collect(Collectors.joining(" or ")) + ")");
         }
-        return with(choice().about(subject.toString(), name, isAbout));
+        Map<Subject, String> more = new EnumMap<>(Subject.class);
+        more.putAll(chosen);
+        more.put(subject, name);
+        return new KafkaRequests(request, choice().about(subject.toString(), name, isAbout), more);
     }
 
     @Override
@@ -157,6 +211,9 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
 
     @Override
     public Fault answer(KafkaError error) {
-        return answer((Enum<?>) error);
+        choice().endChain();
+        return ErrorReach.of(request, chosen, error)
+                .map(part -> answerPart(part, error))
+                .orElseGet(() -> answer((Enum<?>) error));
     }
 }

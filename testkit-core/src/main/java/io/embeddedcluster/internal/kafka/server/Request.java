@@ -2,12 +2,14 @@ package io.embeddedcluster.internal.kafka.server;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.InstalledRules;
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
 import io.embeddedcluster.internal.kafka.wire.StringTooLongException;
@@ -19,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,8 +46,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     private final RequestHandler<Q, R> handler;
     private final RequestFrame frame;
     private final RequestContext context;
-    private final Q body;
     private final PendingResponse pending;
+    private Q body;
+    private @Nullable PartlyRefused<Q, R> partlyRefused;
     private Exchange exchange = Exchange.NONE;
     private @Nullable EdgeRequest atEdge;
     private @Nullable Rights rights;
@@ -72,6 +76,7 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     Request<Q, R> copy() {
         Request<Q, R> copy = new Request<>(dispatcher, handler, frame, context, body, pending);
         copy.exchange = exchange;
+        copy.partlyRefused = partlyRefused;
         return copy;
     }
 
@@ -100,9 +105,24 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
                     context.isInternal(),
                     MemberIds.of(body),
                     false);
+            if (!context.isInternal()) {
+                known = known.madeOf(dispatcher.partNames().named(parts()));
+            }
             atEdge = known;
         }
         return known;
+    }
+
+    private List<Part> parts() {
+        return RequestParts.of(body, handler.inSession(body));
+    }
+
+    /** Keeps a part of this request from the handler, and gives it an error that a rule of the edge has chosen. */
+    void refusePart(RequestPart part, ErrorCode error) {
+        if (partlyRefused == null) {
+            partlyRefused = new PartlyRefused<>(handler, frame, parts(), dispatcher.partNames());
+        }
+        partlyRefused.refuse(part, error);
     }
 
     /** Sets the throttle time that the response contains. */
@@ -113,6 +133,14 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     /** Lets the handler serve this request. */
     void serve() {
         guarded(() -> {
+            if (partlyRefused != null) {
+                Optional<R> response = partlyRefused.responseWithoutBroker();
+                if (response.isPresent()) {
+                    pending.send(encode(response.get()));
+                    return;
+                }
+                body = partlyRefused.rest();
+            }
             ErrorCode refusal = handler.authorize(this);
             if (refusal == ErrorCode.NONE) {
                 handler.handle(this);
@@ -208,7 +236,11 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
 
     /** Ends the request without a response. */
     public void respondNothing() {
-        end(pending::sendNothing);
+        if (partlyRefused == null) {
+            end(pending::sendNothing);
+        } else {
+            closeConnection("a rule refuses a part of " + frame.api() + ", but the client expects no response");
+        }
     }
 
     /** Closes the connection instead of responding; the reason goes into the journal. */
@@ -306,6 +338,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
     }
 
     private void send(R response) {
+        if (partlyRefused != null) {
+            partlyRefused.withErrors(response);
+        }
         ByteBuffer[] encoded;
         try {
             encoded = encode(response);
@@ -335,7 +370,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
                             if (error != ErrorCode.UNKNOWN_SERVER_ERROR) {
                                 recordRefusals(refusal);
                             }
-                            sendThroughEdge(encode(refusal), refusal);
+                            sendThroughEdge(
+                                    encode(partlyRefused == null ? refusal : partlyRefused.withErrors(refusal)),
+                                    refusal);
                         },
                         () -> pending.close(
                                 described() + " is refused with " + error + ", but the client expects no response"));

@@ -18,6 +18,7 @@ import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.quota.QuotaAccounts;
 import io.embeddedcluster.internal.kafka.quota.RequestMeter;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.ResponseFrame;
 import io.embeddedcluster.internal.kafka.wire.WireFormatException;
@@ -26,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -203,6 +205,15 @@ public final class RequestDispatcher {
     }
 
     /**
+     * Returns a request for a real broker, so that the caller can refuse parts of it.
+     *
+     * @param parts the innermost parts of the request
+     */
+    public PartlyRefused<?, ?> divide(RequestFrame request, List<Part> parts, RequestParts names) {
+        return new PartlyRefused<>(Objects.requireNonNull(handlers.get(request.api())), request, parts, names);
+    }
+
+    /**
      * Serves one frame, which is a request without its length. If this fails before the request is read, the connection is closed, as in
      * Kafka.
      */
@@ -295,6 +306,10 @@ public final class RequestDispatcher {
 
     Host host() {
         return host;
+    }
+
+    RequestParts partNames() {
+        return new RequestParts(topicNames);
     }
 
     RefusalJournal refusals() {

@@ -3,9 +3,11 @@ package io.embeddedcluster.internal.kafka.server;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
+import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
 import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,12 +60,15 @@ public abstract class RequestHandler<Q extends WireMessage, R extends WireMessag
         return serves(frame.version()) ? frame.read(requestType) : requestType.create();
     }
 
-    /**
-     * Passes the subjects of a request to the consumer. These are the names in the request, unless the request also refers to earlier
-     * requests.
-     */
+    /** Passes the subjects of a request to the consumer. These are the names in the request and in its session. */
     public void tellSubjects(Q request, SubjectConsumer subjects) {
         request.tellSubjects(subjects);
+        inSession(request).forEach(part -> part.tellTopic(subjects));
+    }
+
+    /** {@return the partitions of the session to which a request belongs} Such a request names only changes. */
+    protected List<Part> inSession(Q request) {
+        return List.of();
     }
 
     /**

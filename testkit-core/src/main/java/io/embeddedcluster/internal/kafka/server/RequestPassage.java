@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.server;
 
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.passage.Passage;
@@ -50,6 +51,11 @@ final class RequestPassage extends Passage {
     @Override
     protected void refuse(String error) {
         request.sendError(ErrorCode.valueOf(error));
+    }
+
+    @Override
+    protected void refusePart(RequestPart part, String error) {
+        request.refusePart(part, ErrorCode.valueOf(error));
     }
 
     @Override

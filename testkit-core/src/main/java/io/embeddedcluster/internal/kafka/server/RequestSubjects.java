@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.kafka.server;
 
 import io.embeddedcluster.internal.edge.RequestSubject;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import java.util.function.Function;
 
 /** Collects the topics, groups and other subjects of a request. Topic ids become names. */
 public final class RequestSubjects implements SubjectConsumer {
+
+    static final String GROUP = "group";
 
     private final SortedSet<RequestSubject> subjects = new TreeSet<>();
     private final Function<Uuid, Optional<String>> topicNames;
@@ -36,12 +39,16 @@ public final class RequestSubjects implements SubjectConsumer {
 
     @Override
     public void group(String groupId) {
-        add("group", groupId);
+        add(GROUP, groupId);
     }
 
     @Override
     public void transactionalId(String transactionalId) {
         add("transactional id", transactionalId);
+    }
+
+    void partition(TopicPartition partition) {
+        add("partition", partition.toString());
     }
 
     private void add(String kind, String name) {

@@ -44,8 +44,14 @@ public record ResponseFrame(int correlationId, ByteBuffer content) {
      * @throws IllegalArgumentException if the version does not exist
      */
     public <M extends WireMessage> M read(ApiKey api, short version, MessageType<M> type) {
+        return readInto(type.create(), api, version);
+    }
+
+    /** As {@link #read}, but overwrites all fields of an existing message, and returns this message. */
+    public <M extends WireMessage> M readInto(M message, ApiKey api, short version) {
         ByteBuffer rest = content.slice();
         new ResponseHeader().read(new WireReader(rest), api.responseHeaderVersion(version));
-        return type.read(rest, version);
+        message.read(new WireReader(rest), version);
+        return message;
     }
 }

@@ -27,6 +27,16 @@ public interface WireMessage {
     /** Passes the errors of a response to the consumer. Other messages have no errors. */
     default void tellRefusals(RefusalConsumer subjects) {}
 
+    /** {@return the part around this structure, with the names that the structure itself has} */
+    default Part part(Part enclosing) {
+        return enclosing;
+    }
+
+    /** {@return the fields that list the parts of a request, or the parts of a response that have their own errors} */
+    default List<PartList<?>> partLists() {
+        return List.of();
+    }
+
     /**
      * {@return the tagged fields that are not in the schema} They are kept when the message is read, and written again. The list may be
      * modified.

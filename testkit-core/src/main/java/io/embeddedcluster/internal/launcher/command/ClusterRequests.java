@@ -28,6 +28,7 @@ final class ClusterRequests {
     private static final RequestChoices<KafkaRequestFaults> KAFKA = RequestChoices.withSubjects(Map.of(
             "client-id", KafkaRequestFaults::clientId,
             "topic", KafkaRequestFaults::topic,
+            "partition", ClusterRequests::partition,
             "group", KafkaRequestFaults::group,
             "transactional-id", KafkaRequestFaults::transactionalId));
 
@@ -67,6 +68,15 @@ final class ClusterRequests {
     private static KafkaRequestFaults kafka(
             String request, List<String> choices, Function<KafkaRequest, KafkaRequestFaults> at) {
         return KAFKA.apply(choices, at.apply(EnumNames.of(KafkaRequest.class, "request", request)));
+    }
+
+    private static KafkaRequestFaults partition(KafkaRequestFaults requests, String name) {
+        if (!name.matches(".+-\\d{1,9}")) {
+            throw new IllegalArgumentException(
+                    "partition: " + name + " (expected: a topic and an index, as in orders-0)");
+        }
+        int dash = name.lastIndexOf('-');
+        return requests.partition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
     }
 
     private static ZooKeeperRequestFaults zooKeeper(

@@ -41,7 +41,9 @@ class KafkaRequestsTest {
                     .filter(access -> access.getTargetOwner().isEquivalentTo(SubjectConsumer.class))
                     .map(JavaAccess::getName)
                     .forEach(method -> named.add(SUBJECTS.get(method)));
-            assertThat(KafkaRequests.subjects(request)).as("%s", request).isEqualTo(named);
+            Set<Subject> offered = KafkaRequests.subjects(request);
+            offered.remove(Subject.PARTITION); // only the parts of a request name partitions
+            assertThat(offered).as("%s", request).isEqualTo(named);
         }
     }
 }

@@ -64,6 +64,7 @@ class FaultCommandsTest {
             deliver-twice broker-1 produce probability=0.5 => deliver twice of PRODUCE at [broker-1] probability=0.5
             drop-response broker-1 produce once          => drop response of PRODUCE at [broker-1] times=1
             lose-answer broker-1 offset-commit group=billing times=2 => lose answer of OFFSET_COMMIT at [broker-1] group=billing times=2
+            crash broker-1 fetch partition=a-b-1         => crash of FETCH at [broker-1] partition=a-b-1
             crash broker-1 end-txn transactional-id=t    => crash of END_TXN at [broker-1] transactional id=t
             serve-and-crash quorum-1 create path=/jobs   => serve and crash of CREATE at [quorum-1] znode=/jobs
             delay-request every-quorum-node create 1m session=0x17 => delay request by 60000 ms of CREATE at [quorum-1] session=23

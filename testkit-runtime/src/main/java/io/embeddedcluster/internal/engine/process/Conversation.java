@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.engine.process;
 
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.edge.RequestPart;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -50,6 +51,16 @@ public interface Conversation {
 
         /** {@return the frame that answers the request with this error; empty if the client expects no response} */
         Optional<ByteBuffer> refusal(String error);
+
+        /** Takes a part out of the {@link #request}, and puts the error into the response. A protocol with parts must override this method. */
+        default void refusePart(RequestPart part, String error) {
+            throw new IllegalStateException("the requests of this protocol have no parts");
+        }
+
+        /** {@return the whole response, if the refused parts leave nothing that the server must get} */
+        default Optional<ByteBuffer> responseWithoutServer() {
+            return Optional.empty();
+        }
 
         /** {@return a request that the server must get instead of a refused request, and that it answers with one frame} */
         default Optional<ByteBuffer> substitute() {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.process;
 
+import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.engine.process.Conversation.Exchange;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
@@ -238,13 +239,20 @@ final class RelayedClient implements StreamHandler {
 
     private final class RequestPassage extends RelayPassage {
 
+        private @Nullable String errorOfPart;
+
         RequestPassage(Exchange exchange) {
             super(exchange);
         }
 
         @Override
         protected void pass() {
-            forward(exchange);
+            if (errorOfPart != null && !exchange.wantsResponse()) {
+                server.send(exchange.request());
+                refuse(errorOfPart);
+            } else {
+                exchange.responseWithoutServer().ifPresentOrElse(RelayedClient.this::respond, () -> forward(exchange));
+            }
         }
 
         @Override
@@ -252,6 +260,12 @@ final class RelayedClient implements StreamHandler {
             surplusCount = exchange.wantsResponse() ? 1 : 0;
             server.send(exchange.request());
             pass();
+        }
+
+        @Override
+        protected void refusePart(RequestPart part, String error) {
+            errorOfPart = error;
+            exchange.refusePart(part, error);
         }
 
         @Override

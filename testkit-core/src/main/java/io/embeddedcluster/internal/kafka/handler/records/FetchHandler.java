@@ -16,7 +16,7 @@ import io.embeddedcluster.internal.kafka.replication.ReplicaReader;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
-import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
+import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.message.FetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FetchResponse;
 import java.time.Duration;
@@ -78,14 +78,11 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         this.maxBytesOfAll = maxBytesOfAll;
     }
 
-    /** A request in a fetch session names only changes, so the session adds its other topics. */
     @Override
-    public void tellSubjects(FetchRequest request, SubjectConsumer subjects) {
-        super.tellSubjects(request, subjects);
-        sessions.keysOf(request.sessionId()).forEach(key -> {
-            subjects.topic(key.topic());
-            subjects.topicId(key.topicId());
-        });
+    protected List<Part> inSession(FetchRequest request) {
+        return sessions.keysOf(request.sessionId()).stream()
+                .map(key -> new Part("", "", key.topic(), key.topicId(), key.partition()))
+                .toList();
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.embeddedcluster.internal.kafka.share.Acknowledgement;
 import io.embeddedcluster.internal.kafka.share.SharePartitions;
 import io.embeddedcluster.internal.kafka.share.ShareSession;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
-import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
+import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchRequest;
 import io.embeddedcluster.internal.kafka.wire.message.ShareFetchResponse;
 import java.time.Duration;
@@ -55,12 +55,13 @@ final class ShareFetchHandler extends RequestHandler<ShareFetchRequest, ShareFet
         return Optional.of(new ShareFetchResponse().errorCode(error.code()));
     }
 
-    /** A request names only changes, so the session adds its other topics. */
     @Override
-    public void tellSubjects(ShareFetchRequest request, SubjectConsumer subjects) {
-        super.tellSubjects(request, subjects);
-        shares.session(String.valueOf(request.groupId()), String.valueOf(request.memberId()))
-                .ifPresent(session -> session.partitions().forEach(key -> subjects.topicId(key.topicId())));
+    protected List<Part> inSession(ShareFetchRequest request) {
+        String groupId = String.valueOf(request.groupId());
+        return shares.session(groupId, String.valueOf(request.memberId())).stream()
+                .flatMap(session -> session.partitions().stream())
+                .map(key -> new Part(groupId, "", "", key.topicId(), key.partition()))
+                .toList();
     }
 
     @Override
