@@ -49,7 +49,7 @@
       <artifactId>jspecify</artifactId>
     </dependency>
 
-    <!-- Only the launcher's demo uses these; they are in the stand-alone jar and never reach a user of this library. -->
+    <!-- Only the program and the traffic of a test use these; they are in the stand-alone jar and never reach a user of this library. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

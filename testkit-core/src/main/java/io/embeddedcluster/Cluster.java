@@ -394,6 +394,15 @@ public final class Cluster implements RunningCluster {
         return new CommittedRecords(topics, await(), topic).all();
     }
 
+    /**
+     * Returns a builder for numbered records, which your version of Kafka's client sends and reads while the test injects faults.
+     *
+     * @throws IllegalArgumentException if there is no such topic
+     */
+    public TrafficBuilder traffic(String topic) {
+        return new TrafficBuilder(this, engine, topic);
+    }
+
     @Override
     public ClusterAwait await() {
         return new ClusterAwait(this, engine.waitLimit());

@@ -37,7 +37,8 @@ class ArchitectureTest extends ModuleRules {
         "io.embeddedcluster.internal.fault",
         "io.embeddedcluster.internal.fault.kafka",
         "io.embeddedcluster.internal.journal",
-        "io.embeddedcluster.internal.text"
+        "io.embeddedcluster.internal.text",
+        "io.embeddedcluster.internal.traffic"
     };
 
     private static final List<String> LAYERS = List.of(
@@ -47,6 +48,7 @@ class ArchitectureTest extends ModuleRules {
             ".toxiproxy",
             ".listener",
             "",
+            ".internal.traffic",
             ".internal.fault.kafka",
             ".internal.listener",
             ".internal.engine.real",
@@ -146,7 +148,11 @@ class ArchitectureTest extends ModuleRules {
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
         return resideInAnyPackage(
-                "..internal.engine.real", "..internal.engine.existing", "..internal.oauth", "..internal.launcher..");
+                "..internal.engine.real",
+                "..internal.engine.existing",
+                "..internal.oauth",
+                "..internal.launcher..",
+                "..internal.traffic");
     }
 
     @Test
@@ -239,10 +245,11 @@ class ArchitectureTest extends ModuleRules {
     }
 
     @Test
-    void onlyTheProgramAndRealServersNeedTheUsersClients() {
+    void onlyTheProgramTrafficAndRealServersNeedTheUsersClients() {
         noClasses()
                 .that(DescribedPredicate.not(resideInAnyPackage(
                         "io.embeddedcluster.internal.launcher..",
+                        "io.embeddedcluster.internal.traffic",
                         "io.embeddedcluster.internal.engine.real",
                         "io.embeddedcluster.internal.engine.existing",
                         "io.embeddedcluster.internal.engine.admin")))

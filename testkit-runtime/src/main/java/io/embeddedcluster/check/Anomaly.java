@@ -12,6 +12,11 @@ import io.embeddedcluster.internal.text.Shown;
  *
  * <p>Of a topic: {@code vanished-topic} (a topic with acknowledged batches is gone, although no client deleted it).
  *
+ * <p>Of the traffic of a test: {@code lost-record} (the consumer has never read an acknowledged record, or the log has lost it afterwards),
+ * {@code doubled-record} (the log has a record more than once), {@code reordered-record} (a record came after a later record of its key, or in
+ * another partition), {@code failed-record} (the producer has given up a record), {@code unsafe-producer} (a partition has got another leader,
+ * and the configs of the producer leave the checked promise to chance).
+ *
  * <p>Of an ensemble: {@code lost-write} (an answered write is missing), {@code lagging-node} (a node serves clients, but does not catch up
  * with the other nodes), {@code diverged-node} (two nodes have applied the same writes, but differ), {@code unknown-session} (a node still
  * has a session that has ended at the leader), {@code orphaned-ephemeral} (an ephemeral znode still exists after the end of its session).

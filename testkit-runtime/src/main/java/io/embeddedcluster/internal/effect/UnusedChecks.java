@@ -18,11 +18,16 @@ public final class UnusedChecks {
 
     /** Remembers a call for these effects, and returns the action that marks it as used. */
     public Runnable add(String effects) {
+        return add(
+                "the effects " + effects, "check().happenedOnceFor(topic), atLeastOnce(topic) or inOrderPerKey(topic)");
+    }
+
+    /** As {@link #add(String)}, for any subject and its checks. */
+    public Runnable add(String subject, String examples) {
         Unused call = new Unused(
                 Thread.currentThread(),
-                new AssertionError("check() of the effects " + Shown.line(effects)
-                        + " has checked nothing (expected: a call such as"
-                        + " check().happenedOnceFor(topic), atLeastOnce(topic) or inOrderPerKey(topic))"));
+                new AssertionError("check() of " + Shown.line(subject)
+                        + " has checked nothing (expected: a call such as " + examples + ")"));
         unused.add(call);
         return () -> unused.remove(call);
     }

@@ -25,6 +25,8 @@ public final class EventJournal implements Journal {
     /** How many events of each kind are kept. {@link #droppedCount} says how many older ones were dropped. */
     public static final int CAPACITY = 50_000;
 
+    private static final int MAX_RATES = 16;
+
     /** Gives the entries of all journals of this JVM one order. */
     private static final AtomicLong NEXT_NUMBER = new AtomicLong();
 
@@ -35,6 +37,7 @@ public final class EventJournal implements Journal {
     private final Deque<Numbered> byCluster = new ArrayDeque<>();
     private final Deque<Numbered> byTest = new ArrayDeque<>();
     private final List<Consumer<JournalEntry>> watchers = new CopyOnWriteArrayList<>();
+    private final Deque<RateCounter> rates = new ArrayDeque<>();
     private long nextSequence;
     private long clearedCount;
 
@@ -132,8 +135,23 @@ public final class EventJournal implements Journal {
         return event;
     }
 
+    /** {@return a new counter for events that are too frequent for entries} The journal keeps the newest {@value #MAX_RATES} counters. */
+    public synchronized RateCounter addRate(String name) {
+        if (rates.size() == MAX_RATES) {
+            rates.removeFirst();
+        }
+        rates.addLast(new RateCounter(name, nowMicros()));
+        return rates.getLast();
+    }
+
+    /** {@return the counts of the kept counters, oldest first} */
+    public synchronized List<RateCounter.Rate> rates() {
+        return rates.stream().map(RateCounter::rate).toList();
+    }
+
     /** Forgets all events so far. They do not count as dropped. */
     public synchronized void clear() {
+        rates.clear();
         byTest.clear();
         byCluster.clear();
         clearedCount = nextSequence;

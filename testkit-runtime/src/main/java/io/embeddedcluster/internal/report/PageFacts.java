@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.report;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.effect.MessageStory;
+import io.embeddedcluster.internal.journal.RateCounter.Rate;
 import java.util.List;
 
 /**
@@ -23,6 +24,7 @@ record PageFacts(
         long endMicros,
         List<String> notes,
         List<Span> faults,
+        List<Rate> rates,
         List<Lane> nodes,
         List<Lane> groups,
         List<JournalEntry> journal,

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.journal.Details;
+import io.embeddedcluster.internal.journal.RateCounter.Rate;
 import io.embeddedcluster.internal.report.PageFacts.Lane;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,7 @@ final class PageFactsReader {
                 endMicros,
                 notes,
                 faults,
+                ratesSince(beginMicros),
                 nodes,
                 GroupLanes.of(journal, operations, endMicros),
                 limited("entries of the journal", journal, Details::micros, middleMicros),
@@ -99,6 +101,14 @@ final class PageFactsReader {
     private List<Finding> findingsSince(long beginMicros) {
         return timeline.findings().stream()
                 .filter(finding -> finding.endMicros() >= beginMicros)
+                .toList();
+    }
+
+    /** Earlier traffic belongs to other tests of the cluster. */
+    private List<Rate> ratesSince(long beginMicros) {
+        return timeline.rates().stream()
+                .filter(rate ->
+                        rate.beginMicros() + rate.stepMicros() * rate.counts().size() >= beginMicros)
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.journal.Details;
+import io.embeddedcluster.internal.journal.RateCounter.Rate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,11 @@ public interface Timeline {
 
     /** {@return the ways of the messages through the topics and queues} */
     default List<MessageStory> stories() {
+        return List.of();
+    }
+
+    /** {@return the rates of the traffic that the test has made} */
+    default List<Rate> rates() {
         return List.of();
     }
 

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.Hints;
 import io.embeddedcluster.internal.journal.EventJournal;
+import io.embeddedcluster.internal.journal.RateCounter.Rate;
 import io.embeddedcluster.internal.journal.RecordedEntry;
 import io.embeddedcluster.internal.report.Timeline;
 import java.util.ArrayList;
@@ -165,6 +166,16 @@ public final class WorldTimeline implements Timeline, Journal {
                         .flatMap(sources -> sources.stories().stream())
                         .map(story -> story.at(
                                 micros -> clock.microsFrom(member.engine().journal(), micros))))
+                .toList();
+    }
+
+    @Override
+    public List<Rate> rates() {
+        EventJournal clock = clock();
+        return members.get().stream()
+                .map(member -> member.engine().journal())
+                .flatMap(journal -> journal.rates().stream()
+                        .map(rate -> rate.beginningAt(clock.microsFrom(journal, rate.beginMicros()))))
                 .toList();
     }
 

@@ -1,5 +1,5 @@
 'use strict';
-// Throughput and latency of the operations that the filters and the search leave.
+// The rates of a test's traffic, and throughput and latency of the operations that the filters and the search leave.
 
 const CHART_HEIGHT = 52;
 
@@ -42,6 +42,33 @@ function paintBar(pen, bar, beginMicros, barMicros, pixelsEach) {
   }
   const item = { type: 'bar', beginMicros, endMicros, text: perSecond(bar.total, barMicros), detail: counted(bar.total, 'operation') };
   pen.place(item, x, 0, width, pen.height);
+}
+
+/** Bars of the records per second that the traffic of the test has counted. A gap is a pause. */
+function rateLane(rate, number) {
+  return {
+    name: rate.name,
+    height: () => CHART_HEIGHT - 16,
+    paint(pen) {
+      const stepsPerBar = Math.ceil((viewLength() * 4) / pen.width / rate.stepMicros);
+      const bars = [];
+      for (let index = 0; index < rate.counts.length; index += stepsPerBar) {
+        const beginMicros = rate.beginMicros + index * rate.stepMicros;
+        const count = rate.counts.slice(index, index + stepsPerBar).reduce((sum, each) => sum + each, 0);
+        bars.push({ type: 'bar', beginMicros, endMicros: beginMicros + stepsPerBar * rate.stepMicros, count });
+      }
+      const shown = bars.filter(bar => overlaps(bar, view.fromMicros, view.toMicros));
+      const most = Math.max(1, ...shown.map(bar => bar.count));
+      for (const bar of shown) {
+        const [x, width] = pen.extent(bar, 1);
+        // After a pause, the backlog comes at once. The root keeps the usual rate visible beside this peak.
+        const height = Math.sqrt(bar.count / most) * (pen.height - 4);
+        pen.rectangle(`kind-${number % 2}`, x, pen.height - height, width, height, 0.85);
+        pen.place({ ...bar, text: perSecond(bar.count, stepsPerBar * rate.stepMicros), detail: counted(bar.count, 'record') }, x, 0, width, pen.height);
+      }
+      pen.tag('faint', perSecond(most, stepsPerBar * rate.stepMicros), 3, 8);
+    },
+  };
 }
 
 /** A dot for each answered operation, on a logarithmic scale. */

@@ -17,7 +17,8 @@ function busyTimes() {
     return item.function === 'effect' || (!seen.has(words) && Boolean(seen.add(words)));
   };
   const items = [run, ...run.faults, ...run.findings, ...run.operations.filter(isNew), ...run.journal.filter(isNew)];
-  return Float64Array.from([0, ...items.flatMap(item => [item.beginMicros, item.endMicros])]).sort();
+  const withRecords = run.rates.flatMap(rate => rate.counts.flatMap((count, index) => (count > 0 ? [rate.beginMicros + index * rate.stepMicros] : [])));
+  return Float64Array.from([0, ...withRecords, ...items.flatMap(item => [item.beginMicros, item.endMicros])]).sort();
 }
 
 /** Folds the longest gaps, if each of them is long beside all the time that stays unfolded. */

@@ -12,7 +12,7 @@ function buildTimeline() {
   const { faults, nodes, groups } = journalLanes();
   const hasOperations = run.operations.length > 0;
   addLanes('pinned-lanes', [axisLane(), ...(run.failure || run.findings.length > 0 ? [findingsLane()] : [])]);
-  addLanes('lanes', [faults, ...(hasOperations ? [throughputLane(), latencyLane()] : [])]);
+  addLanes('lanes', [faults, ...run.rates.map(rateLane), ...(hasOperations ? [throughputLane(), latencyLane()] : [])]);
   const hasPartitions = run.nodes.some(node => node.spans.some(span => span.kind === 'PARTITION'));
   addSection(hasPartitions ? 'Nodes: roles, and the partitions that they lead' : 'Nodes', nodes);
   const hasLocks = run.groups.some(group => group.spans.some(span => span.kind === 'LOCK'));

@@ -6,11 +6,15 @@ import io.embeddedcluster.PartitionView;
 import io.embeddedcluster.QuorumNode;
 import io.embeddedcluster.TopicSpec;
 import io.embeddedcluster.TopicView;
+import io.embeddedcluster.Traffic;
+import io.embeddedcluster.TrafficBuilder;
+import io.embeddedcluster.TrafficReport;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.internal.command.ReportFile;
+import io.embeddedcluster.internal.launcher.demo.DemoReport.Failover;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.World;
 import java.io.PrintWriter;
@@ -19,18 +23,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The demonstration. It starts three brokers and three quorum nodes. A producer writes records, a group of two consumers reads them, and a
- * pipeline copies them in transactions. Meanwhile, the demonstration kills and restarts brokers in turn, and finally kills the leader of
+ * The demonstration. It starts three brokers and three quorum nodes. A consumer reads one traffic, and a pipeline copies a second
+ * traffic in transactions. Meanwhile, the demonstration kills and restarts brokers in turn, and finally kills the leader of
  * the quorum.
  */
 final class Demo {
@@ -39,8 +41,6 @@ final class Demo {
 
     private static final String TOPIC = "demo";
     private static final String COPIES = "demo-copies";
-    private static final String READERS = "demo-readers";
-    private static final String CHECKERS = "demo-copies-readers";
     private static final int PARTITIONS = 6;
     private static final int NODES = 3;
 
@@ -50,17 +50,19 @@ final class Demo {
     /** The time between two looks at the journal. */
     private static final Duration JOURNAL_POLL = Duration.ofMillis(20);
 
-    /** The maximum time in which the threads must end. The producer waits up to 30 s for its last acknowledgements. */
+    /** The maximum time in which the pipeline must end. */
     private static final Duration END_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final int MAX_RATE = 2_000;
+
+    /** A long run sends more slowly, so that each traffic has about this many records. */
+    private static final int PLANNED_RECORDS = 200_000;
 
     private final int kills;
     private final Optional<Duration> storm;
     private final long seed;
     private final Optional<ReportFile> page;
     private final PrintWriter out;
-    private final Ledger ledger = new Ledger(PARTITIONS);
-    private final Ledger copies = new Ledger(PARTITIONS);
-    private final FailoverTimer timer = new FailoverTimer();
     private final long beginNanos = System.nanoTime();
 
     /**
@@ -113,62 +115,52 @@ final class Demo {
     }
 
     private DemoReport underLoad(Cluster cluster, ExecutorService threads) throws Exception {
-        Properties properties = cluster.clientProperties();
-        LoadProducer producer = new LoadProducer(TOPIC, properties, ledger, copies, timer);
-        Pipeline pipeline = new Pipeline(TOPIC, COPIES, properties);
-        List<LoadReader> readers = List.of(
-                new LoadReader(TOPIC, READERS, properties, ledger),
-                new LoadReader(TOPIC, READERS, properties, ledger),
-                new LoadReader(COPIES, CHECKERS, properties, copies));
-        List<Future<?>> reading = new ArrayList<>();
-        readers.forEach(reader -> reading.add(threads.submit(reader)));
-        reading.add(threads.submit(pipeline));
-        try {
-            cluster.await().group(READERS).hasMembers(2);
-            cluster.await().group(Pipeline.GROUP).isStable();
-            progress("two consumers read the records, and a pipeline copies them");
-            Future<?> producing = threads.submit(producer);
+        Pipeline pipeline = new Pipeline(TOPIC, COPIES, cluster.clientProperties());
+        Future<?> copying = threads.submit(pipeline);
+        try (Traffic records = traffic(cluster).start();
+                Traffic copies = traffic(cluster).readFrom(cluster, COPIES).start()) {
+            progress("a consumer reads the records, and a pipeline copies them");
             List<Failover> failovers = new ArrayList<>();
             String end;
             if (storm.isPresent()) {
                 end = injectFaults(cluster, storm.get());
             } else {
                 for (int kill = 0; kill < kills; kill++) {
-                    failovers.add(killLeader(cluster, cluster.broker(kill % NODES + 1)));
+                    failovers.add(killLeader(cluster, cluster.broker(kill % NODES + 1), records));
                 }
-                end = killQuorumLeader(cluster);
+                end = killQuorumLeader(cluster, records);
             }
-            producer.stop();
-            producing.get(END_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            awaitRead(cluster);
-            readers.forEach(LoadReader::stop);
+            TrafficReport ofRecords = records.stop();
+            TrafficReport ofCopies = copies.stop();
             pipeline.stop();
-            for (Future<?> each : reading) {
-                each.get(END_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            }
-            return report(cluster, failovers, end);
+            copying.get(END_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return report(cluster, ofRecords, ofCopies, failovers, end);
         } finally {
-            producer.stop();
-            readers.forEach(LoadReader::stop);
             pipeline.stop();
         }
     }
 
-    private Failover killLeader(Cluster cluster, Broker victim) throws InterruptedException {
+    private TrafficBuilder traffic(Cluster cluster) {
+        long seconds = storm.map(Duration::toSeconds).orElse((long) kills);
+        return cluster.traffic(TOPIC).recordsPerSecond(Math.clamp(PLANNED_RECORDS / seconds, 1, MAX_RATE));
+    }
+
+    private Failover killLeader(Cluster cluster, Broker victim, Traffic traffic) throws InterruptedException {
         cluster.await().topic(TOPIC).matches("has its preferred leaders and all replicas in sync", Demo::isSettled);
         TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
         Set<Integer> led = partitionsLedBy(victim, cluster.topic(TOPIC));
-        String coordinated = coordinatedBy(victim, cluster);
-        long killBeginNanos = System.nanoTime();
+        String coordinated =
+                cluster.coordinatorOf(Pipeline.GROUP).equals(victim) ? ", and coordinated the pipeline" : "";
+        long killNanos = System.nanoTime();
         victim.kill();
-        timer.killed(led, killBeginNanos, System.nanoTime());
         progress(victim + " killed; it led partitions " + led + coordinated);
-        cluster.await().until("partitions " + led + " accept records again", timer::isComplete);
-        progress("these partitions accept records again");
+        traffic.awaitProgress();
+        Duration untilProgress = Duration.ofNanos(System.nanoTime() - killNanos);
+        progress("these partitions accept records again: " + traffic);
         TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
         victim.start();
         progress(victim + " started again");
-        return new Failover(victim.name(), timer.measured());
+        return new Failover(victim.name(), untilProgress);
     }
 
     /** Injects random faults, prints a line for each, and returns a summary. */
@@ -200,13 +192,6 @@ final class Demo {
         return next;
     }
 
-    private static String coordinatedBy(Broker victim, Cluster cluster) {
-        List<String> groups = Stream.of(READERS, Pipeline.GROUP)
-                .filter(group -> cluster.coordinatorOf(group).equals(victim))
-                .toList();
-        return groups.isEmpty() ? "" : ", and coordinated " + String.join(" and ", groups);
-    }
-
     private static boolean isSettled(TopicView topic) {
         return topic.partitions().stream()
                 .allMatch(partition -> partition.isr().size() == NODES
@@ -223,7 +208,7 @@ final class Demo {
                 .collect(Collectors.toSet());
     }
 
-    private String killQuorumLeader(Cluster cluster) throws InterruptedException {
+    private String killQuorumLeader(Cluster cluster, Traffic traffic) throws InterruptedException {
         cluster.await().topic(TOPIC).matches("has its preferred leaders and all replicas in sync", Demo::isSettled);
         QuorumNode victim = cluster.quorumLeader();
         long killNanos = System.nanoTime();
@@ -231,8 +216,7 @@ final class Demo {
         progress(victim + " killed; it was the leader of the quorum");
         cluster.await().quorumLeader();
         Duration election = Duration.ofNanos(System.nanoTime() - killNanos);
-        int acknowledged = ledger.counts().acknowledged();
-        cluster.await().until("records are acknowledged", () -> ledger.counts().acknowledged() > acknowledged);
+        traffic.awaitProgress();
         String summary = victim + ", the leader of the quorum, was killed: " + cluster.quorumLeader()
                 + " was the leader after " + DemoReport.millis(election);
         TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
@@ -241,43 +225,21 @@ final class Demo {
         return summary;
     }
 
-    /** On a slow machine, the copies may be far behind. This only fails if no further records are read. */
-    private void awaitRead(Cluster cluster) {
+    private static DemoReport report(
+            Cluster cluster, TrafficReport records, TrafficReport copies, List<Failover> failovers, String end) {
         try {
-            for (int missing = missing(); missing > 0; missing = missing()) {
-                int before = missing;
-                cluster.await().until("more acknowledged records or copies are read", () -> missing() < before);
-            }
-        } catch (ClusterStateException stuck) {
-            progress("some acknowledged records cannot be read");
-        }
-    }
-
-    private int missing() {
-        return ledger.counts().missing() + copies.counts().missing();
-    }
-
-    private DemoReport report(Cluster cluster, List<Failover> failovers, String quorumFailover) {
-        try {
-            String summary = cluster.check().summary();
-            return new DemoReport(ledger.counts(), copies.counts(), failovers, quorumFailover, summary, true);
-        } catch (CheckFailedError e) {
+            records.check().nothingLost().nothingDoubled().inOrderPerKey();
+            copies.check().nothingLost().nothingDoubled().inOrderPerKey();
             return new DemoReport(
-                    ledger.counts(), copies.counts(), failovers, quorumFailover, String.valueOf(e.getMessage()), false);
+                    records, copies, failovers, end, cluster.check().summary(), true);
+        } catch (CheckFailedError e) {
+            return new DemoReport(records, copies, failovers, end, String.valueOf(e.getMessage()), false);
         }
     }
 
     private void progress(String event) {
-        LedgerCounts counts = ledger.counts();
         double seconds = Duration.ofNanos(System.nanoTime() - beginNanos).toMillis() / 1_000.0;
-        out.println(String.format(
-                Locale.ROOT,
-                "%6.1f s  sent %,9d  acknowledged %,9d  read %,9d  %s",
-                seconds,
-                counts.sent(),
-                counts.acknowledged(),
-                counts.read(),
-                event));
+        out.println(String.format(Locale.ROOT, "%6.1f s  %s", seconds, event));
         out.flush();
     }
 }

@@ -14,8 +14,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.IntegerDeserializer;
-import org.apache.kafka.common.serialization.IntegerSerializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Copies one topic to another until it is stopped. Each transaction contains the copies and the offsets of the originals. */
 final class Pipeline implements Callable<Void> {
@@ -47,14 +47,14 @@ final class Pipeline implements Callable<Void> {
 
     @Override
     public Void call() {
-        try (KafkaConsumer<Integer, Integer> consumer =
-                        new KafkaConsumer<>(consumerProperties, new IntegerDeserializer(), new IntegerDeserializer());
-                KafkaProducer<Integer, Integer> producer =
-                        new KafkaProducer<>(producerProperties, new IntegerSerializer(), new IntegerSerializer())) {
+        try (KafkaConsumer<String, String> consumer =
+                        new KafkaConsumer<>(consumerProperties, new StringDeserializer(), new StringDeserializer());
+                KafkaProducer<String, String> producer =
+                        new KafkaProducer<>(producerProperties, new StringSerializer(), new StringSerializer())) {
             consumer.subscribe(List.of(from));
             producer.initTransactions();
             while (!stopped) {
-                ConsumerRecords<Integer, Integer> records = consumer.poll(POLL);
+                ConsumerRecords<String, String> records = consumer.poll(POLL);
                 if (!records.isEmpty()) {
                     copy(records, consumer, producer);
                 }
@@ -64,13 +64,13 @@ final class Pipeline implements Callable<Void> {
     }
 
     private void copy(
-            ConsumerRecords<Integer, Integer> records,
-            KafkaConsumer<Integer, Integer> consumer,
-            KafkaProducer<Integer, Integer> producer) {
+            ConsumerRecords<String, String> records,
+            KafkaConsumer<String, String> consumer,
+            KafkaProducer<String, String> producer) {
         Map<TopicPartition, OffsetAndMetadata> read = new HashMap<>();
         producer.beginTransaction();
         try {
-            for (ConsumerRecord<Integer, Integer> record : records) {
+            for (ConsumerRecord<String, String> record : records) {
                 producer.send(new ProducerRecord<>(to, record.partition(), record.key(), record.value()));
                 read.put(
                         new TopicPartition(record.topic(), record.partition()),
@@ -85,7 +85,7 @@ final class Pipeline implements Callable<Void> {
     }
 
     /** Returns to the last committed offsets, so that the records are read again. */
-    private static void goBack(KafkaConsumer<Integer, Integer> consumer) {
+    private static void goBack(KafkaConsumer<String, String> consumer) {
         consumer.committed(consumer.assignment()).forEach((partition, committed) -> {
             if (committed == null) {
                 consumer.seekToBeginning(List.of(partition));

@@ -2,8 +2,8 @@
  * The demonstration of the stand-alone program. It kills brokers while Kafka's clients write and read records, and shows that no
  * acknowledged record is lost.
  *
- * <p>Entry class: {@link io.embeddedcluster.internal.launcher.demo.Demo}. Threading: separate threads send records, read them and kill
- * brokers. They share the ledgers.
+ * <p>Entry class: {@link io.embeddedcluster.internal.launcher.demo.Demo}. Threading: the pipeline and the clients of the traffic have
+ * their own threads.
  */
 @NullMarked
 package io.embeddedcluster.internal.launcher.demo;
