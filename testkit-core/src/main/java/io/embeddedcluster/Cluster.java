@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.history.History;
 import io.embeddedcluster.history.Journal;
@@ -165,9 +166,32 @@ public final class Cluster implements RunningCluster {
      * @throws ClusterStateException if the broker was not registered in time
      */
     public Broker addBroker() {
-        KafkaFaults.requireBrokers(engine);
-        engine.requireOpen(EngineCapability.ADD_BROKER, "a new broker");
-        return nodes.addBroker(this::describe);
+        return addBroker(Map.of());
+    }
+
+    /** As {@link #addBroker()}, with further configs such as {@code broker.rack}. Refuses the same configs as {@link Broker#restart}. */
+    public Broker addBroker(Map<String, String> configs) {
+        return nodes.addBroker(configs, this::describe);
+    }
+
+    /** {@linkplain Broker#restart Restarts} one broker after the other, each when all replicas are in sync. All brokers must run. */
+    public void rollingRestart() {
+        nodes.roll(broker -> broker.restart(Map.of()));
+    }
+
+    /** As {@link #rollingRestart}, but {@linkplain Broker#upgrade starts each broker as another release}, such as {@code 4.4}. */
+    public void rollingUpgrade(String kafkaVersion) {
+        nodes.roll(broker -> broker.upgrade(kafkaVersion));
+    }
+
+    /** {@return the zones in which brokers or quorum nodes lie, sorted by rack; an empty list if no node has a rack} */
+    public List<Zone> zones() {
+        return nodes.zones();
+    }
+
+    /** {@return the nodes of one rack, such as {@code a}} Throws an {@link IllegalArgumentException} if no node lies in this rack. */
+    public Zone zone(String rack) {
+        return nodes.zone(rack);
     }
 
     /** {@return the broker with this id, by default from 1} Throws an {@link IllegalArgumentException} if there is no such broker. */

@@ -25,6 +25,7 @@ public final class ClusterBuilder extends BuilderWithDefaults {
     private int firstBrokerId = 1;
     private @Nullable Integer quorum;
     private int observers;
+    private int zones;
     private String quorumConnectString = "";
     private String kafkaVersion = "";
     private SecurityProtocol security = SecurityProtocol.PLAINTEXT;
@@ -81,6 +82,17 @@ public final class ClusterBuilder extends BuilderWithDefaults {
      */
     public ClusterBuilder observers(int count) {
         observers = count;
+        return this;
+    }
+
+    /**
+     * Spreads the nodes over the racks {@code a}, {@code b}, {@code c} and so on. Brokers take the racks in turn, and so do quorum nodes.
+     * {@link Cluster#zone} returns the nodes of a rack.
+     *
+     * @param count at most the number of brokers; 0, the default, for no zones
+     */
+    public ClusterBuilder zones(int count) {
+        zones = count;
         return this;
     }
 
@@ -305,6 +317,7 @@ public final class ClusterBuilder extends BuilderWithDefaults {
                 firstBrokerId,
                 quorumCount(),
                 observers,
+                zones,
                 quorumConnectString,
                 topics.values().stream().map(topic -> topic.get().planned()).toList(),
                 brokerConfig,

@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.Engines;
@@ -71,6 +72,11 @@ final class ClusterDescription {
         cluster.nodes().stream()
                 .filter(SchemaRegistry.class::isInstance)
                 .forEach(registry -> text.append(line(registry, "")));
+        for (Zone zone : cluster.zones()) {
+            text.append("  ")
+                    .append(Shown.line(zone.name() + " " + zone.nodes()))
+                    .append('\n');
+        }
         List<String> partitions = metadata.topics().values().stream()
                 .filter(topic -> !isInternal(topic))
                 .flatMap(topic -> topic.partitions().stream().map(partition -> line(topic, partition)))

@@ -1,20 +1,26 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.internal.engine.CatchUp;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.ReplicaState;
 import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
-import io.embeddedcluster.internal.fault.NodeHandle;
+import io.embeddedcluster.internal.fault.ZoneHandle;
+import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
 import io.embeddedcluster.internal.fault.kafka.KafkaNodes;
 import io.embeddedcluster.world.ClusterStateException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -25,6 +31,7 @@ final class ClusterNodes implements KafkaNodes {
     private final KafkaEngine engine;
     private final List<Broker> brokers = new CopyOnWriteArrayList<>();
     private final List<QuorumNode> quorum = new CopyOnWriteArrayList<>();
+    private final Map<String, Zone> zones = new ConcurrentHashMap<>();
 
     ClusterNodes(Cluster cluster, KafkaEngine engine) {
         this.cluster = cluster;
@@ -34,7 +41,7 @@ final class ClusterNodes implements KafkaNodes {
     }
 
     private Broker add(NodeControl control) {
-        Broker broker = new BrokerHandle(engine, control);
+        Broker broker = new BrokerHandle(engine, control, this);
         brokers.add(broker);
         return broker;
     }
@@ -58,6 +65,35 @@ final class ClusterNodes implements KafkaNodes {
     @Override
     public Optional<SchemaRegistry> registry() {
         return engine.registry().map(registry -> new RegistryHandle(engine, registry));
+    }
+
+    @Override
+    public List<Zone> zones() {
+        return engine.racks().values().stream()
+                .distinct()
+                .sorted()
+                .map(rack -> zones.computeIfAbsent(rack, _ -> new ZoneHandle(rack, () -> nodesIn(rack))))
+                .toList();
+    }
+
+    private List<ClusterNode> nodesIn(String rack) {
+        Map<String, String> racks = engine.racks();
+        return all().stream()
+                .filter(node -> rack.equals(racks.get(node.name())))
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException if no node lies in this rack */
+    Zone zone(String rack) {
+        List<Zone> all = zones();
+        return all.stream()
+                .filter(zone -> zone.rack().equals(rack))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("zone: " + rack + " (expected: "
+                        + (all.isEmpty()
+                                ? "a cluster with zones, as with zones = 3"
+                                : "one of " + all.stream().map(Zone::rack).toList())
+                        + ")"));
     }
 
     SchemaRegistry requireRegistry() {
@@ -114,13 +150,32 @@ final class ClusterNodes implements KafkaNodes {
         registry().filter(absent::contains).filter(node -> !node.isRunning()).ifPresent(ClusterNode::start);
         started.forEach(cluster.await()::registered);
         if (!started.isEmpty()) {
-            cluster.await()
-                    .until(
-                            started + " are in sync",
-                            () -> cluster.topics().stream()
-                                    .flatMap(topic -> topic.partitions().stream())
-                                    .allMatch(ClusterNodes::hasRecovered));
+            awaitInSync(started);
         }
+    }
+
+    /** Restarts one broker after the other. As an operator does, it stops the first broker only when all replicas are in sync. */
+    void roll(Consumer<Broker> restart) {
+        KafkaFaults.requireBrokers(engine);
+        engine.requireOpen(NodeCapability.RESTART, "a rolling restart");
+        List<Broker> all = brokers();
+        List<Broker> absent = all.stream()
+                .filter(broker -> !broker.isRunning() || broker.isPaused())
+                .toList();
+        if (!absent.isEmpty()) {
+            throw new IllegalStateException(
+                    "down or paused: " + absent + " (expected: all brokers run before a rolling restart)");
+        }
+        awaitInSync(all);
+        all.forEach(restart);
+    }
+
+    private void awaitInSync(List<Broker> awaited) {
+        await(
+                awaited + " are in sync",
+                () -> cluster.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(ClusterNodes::hasRecovered));
     }
 
     /** Other brokers may stay down. Then the partition can lack a leader, and only its running replicas can be in sync. */
@@ -135,8 +190,10 @@ final class ClusterNodes implements KafkaNodes {
     }
 
     /** @throws ClusterStateException if the broker does not serve in time */
-    synchronized Broker addBroker(Supplier<String> description) {
-        return add(started(engine::addBroker, description));
+    synchronized Broker addBroker(Map<String, String> configs, Supplier<String> description) {
+        KafkaFaults.requireBrokers(engine);
+        engine.requireOpen(EngineCapability.ADD_BROKER, "a new broker");
+        return add(started(() -> engine.addBroker(configs), description));
     }
 
     /** @throws ClusterStateException if the node does not serve in time */
@@ -168,12 +225,5 @@ final class ClusterNodes implements KafkaNodes {
         int first = ids.get(0);
         int last = ids.get(ids.size() - 1);
         return last - first == ids.size() - 1 ? first + " to " + last : "one of " + ids;
-    }
-
-    private static final class BrokerHandle extends NodeHandle implements Broker {
-
-        BrokerHandle(KafkaEngine engine, NodeControl control) {
-            super(engine, control);
-        }
     }
 }

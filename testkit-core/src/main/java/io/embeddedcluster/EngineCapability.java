@@ -38,6 +38,8 @@ public enum EngineCapability implements Capability {
 
     /** The engine adds a broker while the cluster runs. */
     ADD_BROKER,
+    /** The engine restarts a broker as another release of Kafka. */
+    UPGRADE,
     /** The engine adds a quorum node while the cluster runs. */
     ADD_QUORUM_NODE,
     /** The engine shows the metadata, and the positions of replicas. */

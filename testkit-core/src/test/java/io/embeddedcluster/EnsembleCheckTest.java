@@ -187,7 +187,21 @@ class EnsembleCheckTest {
 
         private static ClusterAndItsInside start() {
             EmbeddedNodes running = EmbeddedNodes.start(new ClusterPlan(
-                    0, 1, 3, 0, "", List.of(), Map.of(), Map.of(), "", ClientAccess.OPEN, RegistryPlan.NONE, 0, 0, 0));
+                    0,
+                    1,
+                    3,
+                    0,
+                    0,
+                    "",
+                    List.of(),
+                    Map.of(),
+                    Map.of(),
+                    "",
+                    ClientAccess.OPEN,
+                    RegistryPlan.NONE,
+                    0,
+                    0,
+                    0));
             return new ClusterAndItsInside(new Cluster(new EmbeddedEngine(running)), running);
         }
 

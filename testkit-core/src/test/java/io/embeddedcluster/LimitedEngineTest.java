@@ -58,6 +58,7 @@ class LimitedEngineTest {
                 cluster::quorumConnectString, "the connect string of a ZooKeeper client", EngineCapability.ZOOKEEPER);
         assertLacks(cluster::quorumLeader, "the leader of the ensemble", EngineCapability.QUORUM_ROLES);
         assertLacks(cluster::addBroker, "a new broker", EngineCapability.ADD_BROKER);
+        assertLacks(() -> cluster.broker(1).upgrade("4.4"), "upgrade of broker-1", EngineCapability.UPGRADE);
         assertLacks(cluster::addQuorumNode, "a new quorum node", EngineCapability.ADD_QUORUM_NODE);
         assertLacks(cluster::sessions, "a list of sessions", EngineCapability.SESSIONS);
         assertLacks(() -> cluster.session(7), "session 0x7", EngineCapability.SESSIONS);

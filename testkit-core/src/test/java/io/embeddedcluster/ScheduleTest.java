@@ -35,6 +35,7 @@ class ScheduleTest {
         return Cluster.builder()
                 .brokers(3)
                 .quorum(3)
+                .zones(3)
                 .topic(TopicSpec.of("orders", 3, 3).withConfig("min.insync.replicas", "2"))
                 .start();
     }

@@ -48,6 +48,7 @@ final class AnnotatedClusters {
                 annotation.firstBrokerId(),
                 said(annotation.quorum(), quorum),
                 annotation.observers(),
+                annotation.zones(),
                 annotation.quorumConnectString(),
                 List.of(),
                 KeyValues.parse("brokerConfig", annotation.brokerConfig()),

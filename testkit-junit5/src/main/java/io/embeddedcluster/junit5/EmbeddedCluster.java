@@ -80,6 +80,12 @@ public @interface EmbeddedCluster {
     int observers() default 0;
 
     /**
+     * {@return the number of zones, at most one for each broker. Brokers take the racks {@code a}, {@code b}, {@code c} and so on in turn, and
+     * so do quorum nodes. {@code cluster.zone("a")} returns the nodes of a rack.}
+     */
+    int zones() default 0;
+
+    /**
      * {@return the addresses of running ZooKeeper servers for the brokers to use, as {@code host:port} joined by commas. The cluster then
      * has no {@link #quorum()} of its own. No other Kafka cluster may use these servers.}
      */

@@ -22,7 +22,7 @@ public interface ClusterFaults {
     Fault split(Set<? extends FaultTarget> oneSide, Set<? extends FaultTarget> otherSide);
 
     /**
-     * Splits one node from all other nodes, brokers and quorum nodes alike. Clients still reach it.
+     * Splits one node or one {@link Zone} from all other nodes, brokers and quorum nodes alike. Clients still reach it.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      * @throws UnsupportedOperationException if the cluster's engine cannot cut links
@@ -30,8 +30,8 @@ public interface ClusterFaults {
     Fault isolate(FaultTarget node);
 
     /**
-     * Delays everything that other nodes and clients send to a node. If messages to a quorum node take longer than a quarter of {@code
-     * zookeeper.session.timeout.ms}, brokers lose their sessions and no longer lead partitions. That timeout is 200 ms here, and 18,000 ms
+     * Delays everything that other nodes and clients send to a node, or into a {@link Zone}. If messages to a quorum node take longer than a
+     * quarter of {@code zookeeper.session.timeout.ms}, brokers lose their sessions and no longer lead partitions. That timeout is 200 ms here, and 18,000 ms
      * in Kafka. In this case, the log has a warning.
      *
      * @param latency how much later the data arrives; more than zero
@@ -49,7 +49,7 @@ public interface ClusterFaults {
     Fault outage();
 
     /**
-     * Selects the link from one end to the other, but not the link back.
+     * Selects the link from one end to the other, but not the link back. A {@link Zone} stands for each of its nodes.
      *
      * @throws IllegalArgumentException if both ends are the same, or one of them does not belong to this cluster
      */

@@ -37,5 +37,13 @@ public enum FaultKind {
     /** Slows down the disk of a node, but not of a broker. */
     SLOW_DISK,
     /** Sets the wall clock of a node some minutes ahead. */
-    WRONG_CLOCK
+    WRONG_CLOCK,
+    /** Kills all nodes of a zone, in a cluster with several zones. */
+    KILL_ZONE,
+    /** Pauses all nodes of a zone. */
+    PAUSE_ZONE,
+    /** Splits a zone from all other nodes. */
+    SPLIT_ZONE,
+    /** Delays everything that is sent into a zone. */
+    LAG_ZONE
 }

@@ -5,6 +5,8 @@ import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.SecurityProtocol;
+import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.internal.command.LaunchedSystem;
 import io.embeddedcluster.internal.launcher.command.ClusterCommands;
 import java.io.File;
@@ -48,6 +50,13 @@ public final class KafkaOptions implements LaunchedSystem {
             defaultValue = "0",
             description = "Number of additional quorum nodes without a vote, 0 by default.")
     private int observers;
+
+    @Option(
+            names = "--zones",
+            paramLabel = "<n>",
+            defaultValue = "0",
+            description = "Spreads brokers and quorum nodes over this many racks, named a, b, c and so on.")
+    private int zones;
 
     @Option(
             names = "--quorum-connect-string",
@@ -139,6 +148,11 @@ public final class KafkaOptions implements LaunchedSystem {
 
     private List<String> described(Cluster cluster) {
         List<String> lines = addresses(cluster);
+        for (Zone zone : cluster.zones()) {
+            lines.add("zone." + key(zone.rack()) + "="
+                    + String.join(
+                            ",", zone.nodes().stream().map(ClusterNode::name).toList()));
+        }
         if (hasSchemaRegistry) {
             lines.add("schema.registry.url=" + cluster.schemaRegistry().url());
         }
@@ -168,12 +182,16 @@ public final class KafkaOptions implements LaunchedSystem {
         List<String> lines = new ArrayList<>();
         for (String user : cluster.users().names()) {
             ClientCertificate certificate = cluster.users().certificate(user);
-            // A name such as CN=shop,O=Example must not end the key.
-            String prefix = "user." + user.replaceAll("[=:\\s\\\\]", "_") + ".tls.";
+            String prefix = "user." + key(user) + ".tls.";
             lines.add(prefix + "certificate=" + path(certificate.pemPath()));
             lines.add(prefix + "key=" + path(certificate.keyPemPath()));
         }
         return lines;
+    }
+
+    /** A name such as CN=shop,O=Example must not end the key. */
+    private static String key(String name) {
+        return name.replaceAll("[=:\\s\\\\]", "_");
     }
 
     /** Returns the lines that describe the cluster. There are no lines about brokers or ZooKeeper servers if the cluster has none. */
@@ -208,6 +226,7 @@ public final class KafkaOptions implements LaunchedSystem {
                 .brokers(brokers)
                 .firstBrokerId(firstBrokerId)
                 .observers(observers)
+                .zones(zones)
                 .kafkaVersion(kafkaVersion)
                 .security(security.get(0))
                 .extraListeners(security.subList(1, security.size()).toArray(new SecurityProtocol[0]))

@@ -43,6 +43,7 @@ class MainTest {
             start --quorum 0                     => 1 error quorum: 0 (expected: 1 to
             start --quorum -3                    => 1 error quorum: -3 (expected: 1 to
             start --quorum 1.5                   => 2 Invalid value for option '--quorum': '1.5' is not an int
+            start --brokers 2 --zones 3          => 1 error zones: 3 (expected: at most 2, the number of brokers
             start --observers -1                 => 1 error observers: -1 (expected: 0 to
             start --observers 99                 => 1 error observers: 99 (expected: 0 to
             start --quorum 3 --quorum-connect-string localhost:2181    => 1 error quorum: 3, quorumConfig: {}, quorumPortBase: 0 (expected: none of them

@@ -67,10 +67,13 @@ public record KafkaClusterSpec(
         topics.forEach(cluster::createTopic);
     }
 
-    /** Deletes the groups without members, the schemas, and all topics except the internal ones. Also forgets the history. */
+    /** Deletes the groups without members, the schemas, and all topics except the internal ones. Also forgets the history. Refuses a cluster whose brokers differ from the plan. */
     @Override
     public void empty(Cluster cluster) {
         KafkaEngine kafka = (KafkaEngine) ClusterParts.of(cluster).engine();
+        if (kafka.hasChangedBrokers()) {
+            throw new IllegalStateException("a test has added brokers, or has given them other configs or releases");
+        }
         kafka.groups().deleteUnused();
         cluster.topics().stream()
                 .map(TopicView::name)
@@ -90,6 +93,7 @@ public record KafkaClusterSpec(
                             .firstBrokerId(plan.firstBrokerId())
                             .quorum(plan.quorum())
                             .observers(plan.observers())
+                            .zones(plan.zones())
                             .kafkaVersion(plan.kafkaVersion())
                             .security(SecurityProtocol.valueOf(plan.access().protocol()))
                             .schemaRegistry(plan.registry().isWanted())

@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.fault.ClusterFaults;
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
@@ -51,12 +50,12 @@ final class NetworkFaultCommands {
         commands.ask("reset <link>", 1, words -> names.link(words.get(0)).reset() + " connections reset");
     }
 
-    private void onNode(CommandTable commands, String verb, BiFunction<ClusterFaults, ClusterNode, Fault> fault) {
+    private void onNode(CommandTable commands, String verb, BiFunction<ClusterFaults, FaultTarget, Fault> fault) {
         commands.ask(verb + " <node>", 1, words -> inject(words.get(0), fault));
     }
 
-    private String inject(String name, BiFunction<ClusterFaults, ClusterNode, Fault> fault) {
-        ClusterNode node = names.node(name);
+    private String inject(String name, BiFunction<ClusterFaults, FaultTarget, Fault> fault) {
+        FaultTarget node = names.nodeOrZone(name);
         return fault.apply(names.faultsOf(node), node).description();
     }
 

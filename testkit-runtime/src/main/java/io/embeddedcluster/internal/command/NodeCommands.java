@@ -1,11 +1,12 @@
 package io.embeddedcluster.internal.command;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 
-/** Commands that stop, start and pause nodes. */
+/** Commands that stop, start and pause nodes and zones. */
 final class NodeCommands {
 
     private final JoinedWorld world;
@@ -18,18 +19,26 @@ final class NodeCommands {
 
     void addTo(CommandTable commands) {
         commands.ask("status", 0, words -> status());
-        onNode(commands, "kill", ClusterNode::kill);
+        onNodeOrZone(commands, "kill", ClusterNode::kill, Zone::kill);
         onNode(commands, "power-loss", ClusterNode::powerLoss);
         onNode(commands, "vanish", ClusterNode::vanish);
         onNode(commands, "shutdown", ClusterNode::shutdown);
-        onNode(commands, "start", ClusterNode::start);
-        onNode(commands, "pause", ClusterNode::pause);
-        onNode(commands, "resume", ClusterNode::resume);
+        onNodeOrZone(commands, "start", ClusterNode::start, Zone::start);
+        onNodeOrZone(commands, "pause", ClusterNode::pause, Zone::pause);
+        onNodeOrZone(commands, "resume", ClusterNode::resume, Zone::resume);
         onNode(commands, "wipe", ClusterNode::wipe);
     }
 
     private void onNode(CommandTable commands, String verb, Consumer<ClusterNode> action) {
         commands.order(verb + " <node>", 1, words -> action.accept(names.node(words.get(0))));
+    }
+
+    private void onNodeOrZone(CommandTable commands, String verb, Consumer<ClusterNode> atNode, Consumer<Zone> atZone) {
+        commands.order(
+                verb + " <node>",
+                1,
+                words -> names.zone(words.get(0))
+                        .ifPresentOrElse(atZone, () -> atNode.accept(names.node(words.get(0)))));
     }
 
     private String status() {

@@ -5,13 +5,16 @@ import io.embeddedcluster.fault.ClusterFaults;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
+import io.embeddedcluster.fault.Zone;
+import io.embeddedcluster.internal.fault.ZoneHandle;
 import io.embeddedcluster.internal.world.JoinedWorld;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the nodes and links that a command names. A link to a service counts as a node. Each method throws an {@link IllegalArgumentException} if
+ * Finds the nodes, zones and links that a command names. A link to a service counts as a node. Each method throws an {@link IllegalArgumentException} if
  * there is no such node or link; the message lists the nodes.
  */
 public final class NodeNames {
@@ -33,12 +36,29 @@ public final class NodeNames {
                         .toList());
     }
 
+    /** {@return the zone with this name; empty if the name does not begin as the name of a zone} */
+    Optional<Zone> zone(String name) {
+        if (!name.startsWith("zone-")) {
+            return Optional.empty();
+        }
+        return Optional.of(find(
+                "zone",
+                name,
+                world.members().stream()
+                        .flatMap(member -> member.faults().zones().stream())
+                        .toList()));
+    }
+
+    FaultTarget nodeOrZone(String name) {
+        return zone(name).map(FaultTarget.class::cast).orElseGet(() -> node(name));
+    }
+
     /**
      * Returns the node with this name.
      *
      * @param kind the type of the nodes, for the message
      */
-    public static <N extends ClusterNode> N find(String kind, String name, List<N> nodes) {
+    public static <N extends FaultTarget> N find(String kind, String name, List<N> nodes) {
         return nodes.stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
@@ -49,16 +69,17 @@ public final class NodeNames {
     /** {@return the faults of the cluster that has a node; of the first cluster for the clients} */
     ClusterFaults faultsOf(FaultTarget end) {
         return world.members().stream()
-                .filter(member -> end instanceof Clients || member.nodes().contains(end))
+                .filter(member ->
+                        end instanceof Clients || ZoneHandle.members(end).anyMatch(member.nodes()::contains))
                 .findFirst()
                 .orElseThrow()
                 .faults();
     }
 
-    /** {@return a node, or all clients} */
+    /** {@return a node, a zone, or all clients} */
     FaultTarget end(String name) {
         FaultTarget clients = world.faults().clients();
-        return name.equals(clients.name()) ? clients : node(name);
+        return name.equals(clients.name()) ? clients : nodeOrZone(name);
     }
 
     /** {@return the link from one end to the other, or both links if the arrow has two heads} */

@@ -4,6 +4,7 @@ import io.embeddedcluster.fault.ApplicationFault;
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.edge.RequestVerdict;
 import io.embeddedcluster.internal.edge.Verdict;
@@ -79,7 +80,23 @@ public class ChaosTarget {
     }
 
     final boolean supports(FaultKind kind) {
-        return has(kind) && engine.suits(kind) && engine.capabilities().containsAll(needs(kind));
+        return has(kind)
+                && !lacksZonesFor(kind)
+                && engine.suits(kind)
+                && engine.capabilities().containsAll(needs(kind));
+    }
+
+    /** The fault of a zone hits the zone of the node that the seed has selected, so each candidate must lie in a zone. */
+    final boolean lacksZonesFor(FaultKind kind) {
+        return FaultKindActions.hitsZone(kind)
+                && (faults.zones().size() < 2
+                        || candidates().stream().anyMatch(node -> zoneOf(node).isEmpty()));
+    }
+
+    final Optional<Zone> zoneOf(ClusterNode node) {
+        return faults.zones().stream()
+                .filter(zone -> zone.nodes().contains(node))
+                .findFirst();
     }
 
     /** {@return the faults that the servers of any system have} */

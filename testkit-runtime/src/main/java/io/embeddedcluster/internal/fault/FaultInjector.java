@@ -11,6 +11,7 @@ import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
 import io.embeddedcluster.internal.edge.EdgeRequest;
@@ -22,7 +23,6 @@ import io.embeddedcluster.internal.engine.NodeCapability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -89,7 +89,10 @@ public class FaultInjector implements ClusterFaults {
         if (side.isEmpty()) {
             throw new IllegalArgumentException("one side of the split is empty (expected: at least one node)");
         }
-        return side.stream().map(this::nameOf).collect(Collectors.toCollection(TreeSet::new));
+        return side.stream()
+                .flatMap(ZoneHandle::members)
+                .map(this::nameOf)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private String nameOf(FaultTarget target) {
@@ -124,16 +127,18 @@ public class FaultInjector implements ClusterFaults {
 
     @Override
     public Fault isolate(FaultTarget node) {
-        Set<FaultTarget> others = new HashSet<>(nodes.get());
-        others.remove(node);
-        return split(Set.of(node), others);
+        return split(Set.of(node), Set.copyOf(nodesOutside(node)));
+    }
+
+    private List<? extends ClusterNode> nodesOutside(FaultTarget target) {
+        List<? extends FaultTarget> inside = ZoneHandle.members(target).toList();
+        return nodes.get().stream().filter(node -> !inside.contains(node)).toList();
     }
 
     @Override
     public Fault lag(FaultTarget node, Duration latency) {
-        List<LinkName> links = new ArrayList<>();
-        links.add(linkName(clients, node));
-        nodes.get().stream().filter(other -> !other.equals(node)).forEach(other -> links.add(linkName(other, node)));
+        List<LinkName> links = new ArrayList<>(linkNames(clients, node));
+        nodesOutside(node).forEach(other -> links.addAll(linkNames(other, node)));
         return chosen(links)
                 .add(new Toxic.Latency(latency, Duration.ZERO), node.name() + " lags by " + latency.toMillis() + " ms");
     }
@@ -155,13 +160,13 @@ public class FaultInjector implements ClusterFaults {
 
     @Override
     public LinkFaults link(FaultTarget from, FaultTarget to) {
-        return selected(List.of(linkName(from, to)));
+        return selected(linkNames(from, to));
     }
 
     @Override
     public LinkFaults between(FaultTarget one, FaultTarget other) {
         List<LinkName> links = new ArrayList<>();
-        addBoth(links, linkName(one, other));
+        linkNames(one, other).forEach(link -> addBoth(links, link));
         return selected(links);
     }
 
@@ -169,11 +174,22 @@ public class FaultInjector implements ClusterFaults {
         return new LinkInjector(engine, active.beginChain("the links " + links, "cut()"), List.copyOf(links), 1);
     }
 
-    private LinkName linkName(FaultTarget from, FaultTarget to) {
-        if (from.equals(to)) {
-            throw new IllegalArgumentException(from.name() + " has no link to itself");
+    private List<LinkName> linkNames(FaultTarget from, FaultTarget to) {
+        List<LinkName> links = new ArrayList<>();
+        for (String sender : names(Set.of(from))) {
+            for (String receiver : names(Set.of(to))) {
+                if (sender.equals(receiver)) {
+                    throw new IllegalArgumentException(sender + " has no link to itself");
+                }
+                links.add(new LinkName(sender, receiver));
+            }
         }
-        return new LinkName(nameOf(from), nameOf(to));
+        return links;
+    }
+
+    /** {@return the zones in which the nodes lie now, sorted by rack} */
+    public List<Zone> zones() {
+        return List.of();
     }
 
     @Override
@@ -209,6 +225,10 @@ public class FaultInjector implements ClusterFaults {
     public final String nodeName(FaultTarget target) {
         if (clients.equals(target)) {
             throw new IllegalArgumentException("clients are no node of this cluster");
+        }
+        if (target instanceof Zone zone) {
+            throw new IllegalArgumentException(
+                    zone.name() + " is a zone (expected: a single node for this fault, one of " + zone.nodes() + ")");
         }
         return nameOf(target);
     }

@@ -118,7 +118,11 @@ final class Nemesis {
         Optional<ClusterNode> node = choice.target().aim(kind, choice.node(), choice.random());
         node.ifPresent(present -> {
             if (isKept()) {
-                name(choice, kind + " of " + present.name());
+                name(
+                        choice,
+                        kind + " of "
+                                + FaultKindActions.subject(kind, choice.target(), present)
+                                        .name());
                 undo = FaultKindActions.begin(kind, choice, present);
             } else {
                 undo = FaultKindActions.leaveOut(kind);

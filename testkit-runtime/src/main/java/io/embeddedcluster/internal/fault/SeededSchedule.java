@@ -174,6 +174,11 @@ public record SeededSchedule(
             for (ChaosTarget target : targets) {
                 kind.needs(target).forEach(capability -> target.engine.require(capability, kind + " in " + SCHEDULE));
             }
+            if (kind instanceof ScheduledKind.OfServers(FaultKind ofServers)
+                    && targets.stream().allMatch(target -> target.lacksZonesFor(ofServers))) {
+                throw new IllegalArgumentException(kind + " in " + SCHEDULE
+                        + " (expected: a Kafka cluster whose nodes lie in at least two zones, as with zones = 3)");
+            }
             throw new IllegalArgumentException(kind + " in " + SCHEDULE + " (expected: a kind that these servers have: "
                     + kind.siblings().stream()
                             .filter(other -> isSupported(targets, other))

@@ -13,6 +13,7 @@ public final class FaultCalls {
 
     /** The methods of handles that disturb a node or a session, or that lead to faults. */
     private static final Set<String> METHODS = Set.of(
+            "addBroker",
             "disconnect",
             "expire",
             "faults",
@@ -21,8 +22,12 @@ public final class FaultCalls {
             "moveTo",
             "pause",
             "powerLoss",
+            "restart",
+            "rollingRestart",
+            "rollingUpgrade",
             "shutdown",
             "toxiproxyUrl",
+            "upgrade",
             "vanish",
             "wipe");
 

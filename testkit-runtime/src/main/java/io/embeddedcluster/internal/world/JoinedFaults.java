@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.engine.LinkName;
 import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.SeededSchedule;
+import io.embeddedcluster.internal.fault.ZoneHandle;
 import io.embeddedcluster.internal.moment.MomentInjector;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.world.MomentFaults;
@@ -86,6 +87,7 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
             throw new IllegalArgumentException("one side of the split is empty (expected: at least one node)");
         }
         return side.stream()
+                .flatMap(ZoneHandle::members)
                 .map(this::end)
                 .sorted(Comparator.comparing(End::name))
                 .toList();

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.engine.live.LiveEngine;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.world.TrustedCertificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The common part of the engines whose brokers are not ours. Threading: any thread but an event loop. */
@@ -53,8 +54,13 @@ public abstract class AdminEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public final NodeControl addBroker() {
+    public final NodeControl addBroker(Map<String, String> configs) {
         throw lacks(EngineCapability.ADD_BROKER);
+    }
+
+    @Override
+    public final void upgrade(int broker, String release) {
+        throw lacks(EngineCapability.UPGRADE);
     }
 
     @Override

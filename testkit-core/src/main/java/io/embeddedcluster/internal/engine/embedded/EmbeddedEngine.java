@@ -136,13 +136,34 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     }
 
     @Override
-    public synchronized NodeControl addBroker() {
+    public synchronized NodeControl addBroker(Map<String, String> configs) {
         requireRoom("brokers", brokers.size(), ClusterPlan.MAX_BROKERS);
         int id = nextBrokerId.orElse(Collections.max(running.brokerIds()) + 1);
         nextBrokerId = OptionalInt.empty();
+        running.settings().add(id, configs, running.brokerIds());
         NodeControl added = new SlotControl(id, running.addBroker(id));
         brokers.add(added);
         return added;
+    }
+
+    @Override
+    public void configure(int broker, Map<String, String> configs) {
+        running.settings().configure(broker, configs);
+    }
+
+    @Override
+    public void upgrade(int broker, String release) {
+        running.settings().upgrade(broker, release);
+    }
+
+    @Override
+    public boolean hasChangedBrokers() {
+        return running.settings().areChanged();
+    }
+
+    @Override
+    public Map<String, String> racks() {
+        return running.settings().racks(brokers, quorum);
     }
 
     /** Gives the next added broker a free node id of the caller's choice. */

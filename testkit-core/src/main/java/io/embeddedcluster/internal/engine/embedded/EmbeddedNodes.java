@@ -26,7 +26,6 @@ import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
 import io.embeddedcluster.internal.zookeeper.ServerMode;
 import io.embeddedcluster.internal.zookeeper.config.QuorumName;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -431,9 +430,8 @@ public final class EmbeddedNodes {
         return zxids;
     }
 
-    /** {@return the shortest session timeout of all brokers, after which the quorum may treat a silent broker as dead} */
-    Duration brokerSessionTimeout() {
-        return specs.brokerSessionTimeout();
+    BrokerSettings settings() {
+        return specs.settings();
     }
 
     PlantedBugs bugs() {

@@ -45,7 +45,8 @@ final class LatencyWarningLinks extends FabricLinks {
 
     private void warnIfSessionsEnd(String description, Duration latency) {
         Duration needed = latency.multipliedBy(LATENCIES_IN_SESSION);
-        Duration timeout = running.brokers().isEmpty() ? needed : running.brokerSessionTimeout();
+        Duration timeout =
+                running.brokers().isEmpty() ? needed : running.settings().sessionTimeout();
         if (needed.compareTo(timeout) > 0) {
             LOGGER.warn(
                     "{}: brokers may lose their sessions in the quorum, and so their leaderships, because {}={}. To prevent this,"

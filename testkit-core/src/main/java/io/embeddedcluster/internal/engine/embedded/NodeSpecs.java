@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.OutsideEnsemble;
+import io.embeddedcluster.internal.engine.kafka.ZoneLayout;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.Host;
@@ -37,9 +38,7 @@ import io.embeddedcluster.internal.zookeeper.config.QuorumName;
 import io.embeddedcluster.internal.zookeeper.config.QuorumSpec;
 import io.embeddedcluster.internal.zookeeper.gate.SessionHolds;
 import io.embeddedcluster.internal.zookeeper.handler.EnsembleMember;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +57,7 @@ final class NodeSpecs {
     private final String clusterId;
     private final int firstLeader;
     private final BrokerConfigs brokerConfigs;
+    private final BrokerSettings settings;
     private final Users users;
     private final @Nullable MutualTls mutualTls;
     private final List<Acl> acls;
@@ -78,8 +78,10 @@ final class NodeSpecs {
         this.firstLeader = firstLeader(plan, seed);
         KafkaRelease release = KafkaRelease.named(plan.kafkaVersion());
         this.brokerConfigs = BrokerConfigs.of(
-                        plan.brokerIds(), plan.access().withAuthorizer(release.configure(plan.brokerConfig())))
+                        plan.brokerIds(),
+                        plan.access().withAuthorizer(release.configure(new ZoneLayout(plan).brokerConfig())))
                 .in(release);
+        this.settings = new BrokerSettings(plan, brokerConfigs);
         requireUseOfPrincipalRules();
         this.mutualTls = plan.access().hasCertificates() ? new MutualTls(plan.access(), brokerConfigs.ofAdded()) : null;
         this.acls = plan.access().acls().isEmpty()
@@ -242,8 +244,7 @@ final class NodeSpecs {
         QuorumSpec spec = QuorumSpec.of(id, founders).withConfig(quorumConfig);
         RaftSpec raft =
                 spec.raft().withContacts(quorumNames(addresses.size())).withFirstCandidate(QuorumName.of(firstLeader));
-        boolean isTimeoutSet = brokerConfigs.byId().values().stream()
-                .anyMatch(config -> config.explicit().containsKey(BrokerConfig.ZOOKEEPER_SESSION_TIMEOUT));
+        boolean isTimeoutSet = settings.isSessionTimeoutSet();
         // By default, the session of a dead broker ends before its timeout. If the test sets this timeout, it wants to
         // see what happens until then, so the session lasts as long.
         return new QuorumServer((isTimeoutSet ? spec.withoutEarlyEnds() : spec).withRaft(raft), host, observers, holds);
@@ -253,12 +254,8 @@ final class NodeSpecs {
         return IntStream.rangeClosed(1, count).mapToObj(QuorumName::of).toList();
     }
 
-    /** {@return the shortest session timeout of all brokers, after which the quorum may treat a silent broker as dead} */
-    Duration brokerSessionTimeout() {
-        return brokerConfigs.byId().values().stream()
-                .map(BrokerConfig::zookeeperSessionTimeout)
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+    BrokerSettings settings() {
+        return settings;
     }
 
     /** {@return whether the only quorum node is standalone, so that no other node can join it} */
@@ -284,14 +281,14 @@ final class NodeSpecs {
                 : quorumNames(quorumNodes).stream()
                         .<ZkServerAddress>map(ZkServerAddress.Node::new)
                         .toList();
-        BrokerConfig config = brokerConfigs.of(id);
+        BrokerConfig config = settings.of(id);
         LoginRules login = plan.access().hasLogin() ? LoginRules.of(users, tokens, config) : LoginRules.NONE;
         List<BrokerRegistration> peers = brokers.entrySet().stream()
                 .map(peer -> BrokerRegistration.of(
                         peer.getKey(),
                         LiveNodes.ADDRESS,
                         ports(peer.getValue()),
-                        brokerConfigs.of(peer.getKey()).rack()))
+                        settings.of(peer.getKey()).rack()))
                 .toList();
         BrokerSpec spec = new BrokerSpec(
                 id,

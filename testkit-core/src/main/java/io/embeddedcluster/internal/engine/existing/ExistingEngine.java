@@ -4,6 +4,7 @@ import io.embeddedcluster.EngineCapability;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.AdminEngine;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
 
 /** The engine for a cluster that runs already. It has no nodes of its own. Threading: any thread but an event loop. */
@@ -32,6 +34,7 @@ final class ExistingEngine extends AdminEngine {
 
     private final Map<String, String> settings;
     private final List<NodeControl> brokers;
+    private final Map<String, String> racks;
 
     private ExistingEngine(LiveNodes none, Map<String, String> settings, BrokerAdmin admin, Collection<Node> nodes) {
         super(none, admin, new ClientReplicas(settings));
@@ -40,6 +43,9 @@ final class ExistingEngine extends AdminEngine {
                 .sorted(Comparator.comparingInt(Node::id))
                 .<NodeControl>map(node -> new ExistingBroker(node.id(), node.host() + ":" + node.port()))
                 .toList();
+        this.racks = nodes.stream()
+                .filter(Node::hasRack)
+                .collect(Collectors.toUnmodifiableMap(node -> "broker-" + node.id(), Node::rack));
     }
 
     /**
@@ -115,6 +121,16 @@ final class ExistingEngine extends AdminEngine {
     @Override
     public Map<String, String> clientSettings() {
         return settings;
+    }
+
+    @Override
+    public Map<String, String> racks() {
+        return racks;
+    }
+
+    @Override
+    public void configure(int broker, Map<String, String> configs) {
+        throw lacks(NodeCapability.RESTART);
     }
 
     @Override

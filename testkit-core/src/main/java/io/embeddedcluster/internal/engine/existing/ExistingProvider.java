@@ -59,6 +59,10 @@ public final class ExistingProvider implements EngineProvider {
     }
 
     private static void requireNoConfigs(ClusterPlan plan) {
+        if (plan.zones() > 0) {
+            throw new IllegalArgumentException("zones: " + plan.zones() + " (expected: none, because engine " + NAME
+                    + " does not configure the servers)");
+        }
         if (!plan.brokerConfig().isEmpty() || !plan.quorumConfig().isEmpty()) {
             throw new IllegalArgumentException(
                     "brokerConfig: " + ShownConfigs.all(plan.brokerConfig()) + ", quorumConfig: "

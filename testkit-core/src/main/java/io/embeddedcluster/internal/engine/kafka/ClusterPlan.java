@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * @param firstBrokerId node id of the first broker, 0 to {@value #MAX_FIRST_BROKER_ID}; the other brokers have the next ids
  * @param quorum number of voting quorum nodes, 1 to {@value #MAX_QUORUM}; 0 if the quorum is outside of this cluster
  * @param observers number of quorum nodes without a vote, 0 to {@value #MAX_OBSERVERS}; their ids come after the ids of the voting nodes
+ * @param zones number of racks over which the nodes are spread, 0 to {@value #MAX_ZONES}
  * @param quorumConnectString the servers of an outside quorum, as {@code host:port} with commas between them; empty if the cluster has its
  *     own quorum
  * @param topics topics that are created before the cluster is ready
@@ -34,6 +35,7 @@ public record ClusterPlan(
         int firstBrokerId,
         int quorum,
         int observers,
+        int zones,
         String quorumConnectString,
         List<Topic> topics,
         Map<String, String> brokerConfig,
@@ -56,6 +58,12 @@ public record ClusterPlan(
 
     /** The largest number of quorum nodes without a vote in one cluster. */
     public static final int MAX_OBSERVERS = 9;
+
+    /** The largest number of zones: one for each letter. */
+    public static final int MAX_ZONES = 26;
+
+    /** The config that puts a broker into a zone. */
+    static final String RACK = "broker.rack";
 
     /** The distance between the fixed ports of two listeners of a broker. */
     public static final int LISTENER_PORT_DISTANCE = 100;
@@ -99,6 +107,7 @@ public record ClusterPlan(
         } else {
             requireOutside(brokers, quorum, quorumConfig, quorumPortBase);
         }
+        requireValidZones();
         requirePortBase("brokerPortBase", brokerPortBase);
         requirePortBase("quorumPortBase", quorumPortBase);
         requireApart(brokers, quorum + observers, brokerPortBase + firstBrokerId - 1, quorumPortBase);
@@ -130,6 +139,20 @@ public record ClusterPlan(
                 throw new IllegalArgumentException("topic " + topic.name() + ": replicationFactor: "
                         + topic.replicationFactor() + " (expected: 1 to " + brokers + ", the number of brokers)");
             }
+        }
+    }
+
+    private void requireValidZones() {
+        requireRange("zones", zones, 0, MAX_ZONES);
+        int nodeCount = brokers > 0 ? brokers : quorumNodes();
+        if (zones > nodeCount) {
+            throw new IllegalArgumentException("zones: " + zones + " (expected: at most " + nodeCount
+                    + ", the number of " + (brokers > 0 ? "brokers" : "quorum nodes") + ", so that no zone is empty)");
+        }
+        if (zones > 0 && brokerConfig.containsKey(RACK)) {
+            throw new IllegalArgumentException("zones: " + zones + ", but brokerConfig: " + RACK + "="
+                    + brokerConfig.get(RACK) + " (expected: one of them, or the rack of a single broker, as in broker-"
+                    + firstBrokerId + "." + RACK + "=b)");
         }
     }
 

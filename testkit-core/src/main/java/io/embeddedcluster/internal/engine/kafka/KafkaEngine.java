@@ -56,8 +56,37 @@ public interface KafkaEngine extends Engine {
         return false;
     }
 
-    /** Starts one more broker, and returns when it is registered. */
-    NodeControl addBroker();
+    /** {@return the rack of each node that has one; the key is the name of the node} */
+    default Map<String, String> racks() {
+        return Map.of();
+    }
+
+    /**
+     * Starts one more broker, and returns when it is registered.
+     *
+     * @param configs have priority over the configs for all brokers
+     * @throws IllegalArgumentException as {@link #configure}
+     */
+    NodeControl addBroker(Map<String, String> configs);
+
+    /**
+     * Changes some configs of a broker from its next start on.
+     *
+     * @throws IllegalArgumentException if a config is unknown, not allowed, or must be the same for all brokers; then nothing has changed
+     */
+    void configure(int broker, Map<String, String> configs);
+
+    /**
+     * Changes the release of a broker from its next start on; needs {@link EngineCapability#UPGRADE}.
+     *
+     * @throws IllegalArgumentException if the release is unknown, or cannot join this cluster; then nothing has changed
+     */
+    void upgrade(int broker, String release);
+
+    /** {@return whether the test has added a broker, or has changed the configs or the release of a broker} */
+    default boolean hasChangedBrokers() {
+        return false;
+    }
 
     /**
      * Starts one more quorum node, and returns when it serves clients. The node follows the ensemble, but is not a member of it.

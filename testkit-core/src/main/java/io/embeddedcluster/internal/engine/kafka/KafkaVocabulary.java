@@ -23,10 +23,10 @@ public final class KafkaVocabulary implements Vocabulary {
             leadership-listener-failed locks-end log-cleaned log-deleted log-kept log-not-cleaned log-recovered
             log-restarted log-set-aside log-truncated malformed-request member-expel member-expelled member-left producer-fence
             offset-lookup-failed old-segments-deleted quorum-not-serving quorum-read-only quorum-remark
-            quorum-serving quota-removed quota-set records-archived records-released replicas-changed request-refused response-too-long
+            quorum-serving quota-removed quota-set reconfigure records-archived records-released replicas-changed request-refused response-too-long
             registry-configured registry-loaded registry-record-skipped registry-refused schema-deleted schema-registered
             sasl-failed session-disconnect session-expire session-expired session-move token-not-issued
-            token-refused topic-created topic-deleted topic-not-created transaction-aborted transaction-time-out user-added
+            token-refused topic-created topic-deleted topic-not-created transaction-aborted transaction-time-out upgrade user-added
             user-credential-changed user-password-changed user-removed weak-producer zk-connection-lost
             zk-session-expired znode-malformed znode-refused
             """);

@@ -65,6 +65,7 @@ final class RealKafkaEngine extends AdminEngine {
     private final Optional<TrustStoreFile> trustStore;
     private final AdminSecurity security;
     private final RealUsers users;
+    private volatile boolean hasChangedBrokers;
 
     private RealKafkaEngine(String name, ServerProcesses servers, ClusterPlan plan) {
         super(
@@ -172,6 +173,22 @@ final class RealKafkaEngine extends AdminEngine {
     @Override
     public List<QuorumNodeControl> quorum() {
         return List.copyOf(quorum);
+    }
+
+    @Override
+    public Map<String, String> racks() {
+        return servers.configs().racks(brokers, quorum);
+    }
+
+    @Override
+    public void configure(int broker, Map<String, String> configs) {
+        servers.configure(broker, configs);
+        hasChangedBrokers = true;
+    }
+
+    @Override
+    public boolean hasChangedBrokers() {
+        return hasChangedBrokers;
     }
 
     @Override

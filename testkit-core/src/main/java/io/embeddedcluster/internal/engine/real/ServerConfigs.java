@@ -1,11 +1,15 @@
 package io.embeddedcluster.internal.engine.real;
 
+import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
+import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.OutsideEnsemble;
+import io.embeddedcluster.internal.engine.kafka.ZoneLayout;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.real.ServerAddress.Ports;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
+import io.embeddedcluster.internal.kafka.log.LogConfig;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -60,7 +64,7 @@ final class ServerConfigs {
             "share.coordinator.state.topic.num.partitions", "3");
 
     private final ClusterPlan plan;
-    private final BrokerConfigs brokers;
+    private volatile BrokerConfigs brokers;
     private final ServerSecurity security;
     private final String ensemble;
 
@@ -71,17 +75,39 @@ final class ServerConfigs {
      */
     ServerConfigs(ClusterPlan plan) {
         this.plan = plan;
-        this.brokers = BrokerConfigs.of(plan.brokerIds(), plan.access().withAuthorizer(plan.brokerConfig()));
-        if (brokers.byId().values().stream().anyMatch(config -> config.booleanValue("client.telemetry.enable"))) {
-            throw new IllegalArgumentException(
-                    "brokerConfig: client.telemetry.enable (expected: none, because real brokers need a plugin for the metrics of clients)");
-        }
+        this.brokers =
+                BrokerConfigs.of(plan.brokerIds(), plan.access().withAuthorizer(new ZoneLayout(plan).brokerConfig()));
+        brokers.byId().values().forEach(ServerConfigs::requireNoTelemetry);
         this.security = new ServerSecurity(plan, brokers);
         this.ensemble = plan.isQuorumOutside()
                 ? OutsideEnsemble.parse(plan.quorumConnectString()).servers().stream()
                         .map(ServerConfigs::resolved)
                         .collect(Collectors.joining(","))
                 : "";
+    }
+
+    private static void requireNoTelemetry(BrokerConfig config) {
+        if (config.booleanValue("client.telemetry.enable")) {
+            throw new IllegalArgumentException(
+                    "brokerConfig: client.telemetry.enable (expected: none, because real brokers need a plugin for the metrics of clients)");
+        }
+    }
+
+    /**
+     * Changes some configs of a broker.
+     *
+     * @throws IllegalArgumentException if a config is unknown or not allowed; then nothing has changed
+     */
+    synchronized void change(int broker, Map<String, String> changes) {
+        BrokerConfig changed = BrokerConfigs.changed(brokers.of(broker), changes, plan.brokers());
+        requireNoTelemetry(changed);
+        LogConfig.validate(Map.of(), changed);
+        brokers = brokers.with(broker, changed);
+    }
+
+    /** {@return the rack of each of these nodes that has one; the key is the name of the node} */
+    Map<String, String> racks(List<NodeControl> brokerNodes, List<QuorumNodeControl> quorum) {
+        return new ZoneLayout(plan).racks(brokerNodes, brokers, quorum);
     }
 
     /** Resolves the name here, so that an unknown host is refused before a process starts. */

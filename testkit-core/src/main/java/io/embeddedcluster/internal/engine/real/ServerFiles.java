@@ -74,7 +74,20 @@ final class ServerFiles {
      * @throws UncheckedIOException if the file cannot be written
      */
     List<String> command(Server server, Map<String, String> configs, List<String> format) {
-        Path file = children.folder().resolve(server.name() + ".properties");
+        List<String> command = new ArrayList<>(java);
+        command.add(children.pidFile(server.name()).toString());
+        command.add(writeConfigs(children.folder(), server, configs).toString());
+        command.addAll(format);
+        return command;
+    }
+
+    /**
+     * Writes the file that a server reads at each start.
+     *
+     * @throws UncheckedIOException if the file cannot be written
+     */
+    static Path writeConfigs(Path folder, Server server, Map<String, String> configs) {
+        Path file = folder.resolve(server.name() + ".properties");
         Properties properties = new Properties();
         properties.putAll(configs);
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -82,11 +95,7 @@ final class ServerFiles {
         } catch (IOException e) {
             throw unwritable(e);
         }
-        List<String> command = new ArrayList<>(java);
-        command.add(children.pidFile(server.name()).toString());
-        command.add(file.toString());
-        command.addAll(format);
-        return command;
+        return file;
     }
 
     private static UncheckedIOException unwritable(IOException problem) {

@@ -116,15 +116,29 @@ final class ServerProcesses implements AutoCloseable {
 
     private void prepareProcesses() {
         ServerFiles files = new ServerFiles(children, code);
-        List<Server> voters = servers.stream().filter(Server::isController).toList();
         List<String> format = plan.isQuorumOutside()
                 ? List.of()
                 : Stream.concat(Stream.of(clusterId), configs.features().stream())
                         .toList();
         for (Server server : servers) {
-            List<String> command = files.command(server, configs.of(server, voters), format);
+            List<String> command = files.command(server, configs.of(server, voters()), format);
             processes.define(new NodeName(server.name()), command, ServerProcesses::askToStop);
         }
+    }
+
+    private List<Server> voters() {
+        return servers.stream().filter(Server::isController).toList();
+    }
+
+    /** Changes some configs of a broker from its next start on. */
+    void configure(int broker, Map<String, String> changes) {
+        configs.change(broker, changes);
+        Server server = servers.get(broker - plan.firstBrokerId());
+        ServerFiles.writeConfigs(folder(), server, configs.of(server, voters()));
+    }
+
+    ServerConfigs configs() {
+        return configs;
     }
 
     /** {@link KafkaMain} stops its server when it reads a line. */

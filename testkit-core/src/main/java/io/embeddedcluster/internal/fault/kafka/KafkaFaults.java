@@ -6,6 +6,7 @@ import io.embeddedcluster.fault.DiskFaults;
 import io.embeddedcluster.fault.Event;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.FaultTarget;
+import io.embeddedcluster.fault.Zone;
 import io.embeddedcluster.fault.kafka.Faults;
 import io.embeddedcluster.fault.kafka.GroupFaults;
 import io.embeddedcluster.fault.kafka.NodeFaults;
@@ -46,6 +47,11 @@ public class KafkaFaults extends FaultInjector implements Faults {
             throw new IllegalArgumentException(node + " has no records of topic " + topic + " (expected: a broker)");
         }
         return Pattern.compile(Pattern.quote(topic) + "-[0-9]+/.*").asMatchPredicate();
+    }
+
+    @Override
+    public List<Zone> zones() {
+        return nodes.zones();
     }
 
     @Override

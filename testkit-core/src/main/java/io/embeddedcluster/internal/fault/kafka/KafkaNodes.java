@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.fault.ClusterNode;
+import io.embeddedcluster.fault.Zone;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,6 +18,9 @@ public interface KafkaNodes {
 
     /** {@return the schema registry, if the cluster has one} */
     Optional<? extends ClusterNode> registry();
+
+    /** {@return the zones in which the nodes lie now, sorted by rack} */
+    List<Zone> zones();
 
     /** Starts these nodes unless they run already, and returns when they take part in the cluster. */
     void restart(List<? extends ClusterNode> absent);

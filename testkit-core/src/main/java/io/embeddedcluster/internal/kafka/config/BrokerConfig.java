@@ -107,6 +107,38 @@ public final class BrokerConfig implements ConfigReader {
         return other.equals(release) ? this : new BrokerConfig(set, other);
     }
 
+    /**
+     * Returns the configs with which this broker starts as another release.
+     *
+     * @throws IllegalArgumentException if the release cannot join the cluster of this broker, or lacks one of its configs
+     */
+    public BrokerConfig upgradedTo(String version) {
+        KafkaRelease next = release.successor(version);
+        BrokerConfig upgraded = of(next.inherit(staticConfigs(), release)).in(next);
+        next.check(upgraded);
+        return upgraded;
+    }
+
+    /** {@return these configs, after a change of the broker's file} */
+    BrokerConfig withStatic(Map<String, String> changes) {
+        Map<String, String> changed = staticConfigs();
+        changed.putAll(changes);
+        return of(changed).in(release);
+    }
+
+    private Map<String, String> staticConfigs() {
+        return new TreeMap<>(set.getOrDefault(ConfigSource.STATIC_BROKER, new TreeMap<>()));
+    }
+
+    /** {@return whether a config has the same text here and there, as a set value or as the default} */
+    boolean hasValueOf(BrokerConfig other, String name) {
+        return text(name).equals(other.text(name));
+    }
+
+    private Optional<String> text(String name) {
+        return synonyms(List.of(name)).stream().findFirst().map(ConfigEntry.Synonym::value);
+    }
+
     /** {@return the release of Kafka that clients see} */
     public KafkaRelease release() {
         return release;

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * The configs of all brokers. The user can set a config for all brokers, or for one broker with a prefix, as in {@code
  * broker-2.broker.rack}. The config with the prefix has priority.
  *
- * @param byId the configs of the first brokers; the key is the node id
+ * @param byId the configs of the present brokers; the key is the node id
  * @param ofAdded the configs of brokers that the test adds later
  */
 public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig ofAdded) {
@@ -34,6 +34,15 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
             "transaction.state.log.replication.factor",
             "transaction.state.log.min.isr");
 
+    /** The features, and the configs from which the testkit has made the settings of clients. */
+    private static final List<String> OF_CLUSTER = List.of(
+            AuthorizerConfig.CLASS_NAME,
+            "eligible.leader.replicas.version",
+            "sasl.enabled.mechanisms",
+            "share.version",
+            "streams.version",
+            "transaction.version");
+
     public BrokerConfigs {
         byId = Collections.unmodifiableSortedMap(new TreeMap<>(byId));
     }
@@ -51,12 +60,7 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, Map<String, String>> ofEach = new TreeMap<>();
         ids.forEach(id -> ofEach.put(id, new TreeMap<>(ofAll)));
         config.forEach((key, value) -> {
-            if (key.endsWith(ListenerConfigs.LISTENERS) || key.endsWith(ListenerConfigs.PROTOCOLS)) {
-                throw refusal(
-                        key,
-                        value,
-                        "none, because security and extraListeners decide which listeners the brokers have");
-            }
+            requireNoListeners(key, value);
             Matcher ofOne = OF_ONE.matcher(key);
             if (ofOne.matches()) {
                 Map<String, String> its = ofEach.get(Integer.valueOf(ofOne.group(1)));
@@ -76,13 +80,57 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, BrokerConfig> byId = new TreeMap<>();
         ofEach.forEach((id, its) -> byId.put(id, BrokerConfig.of(its)));
         byId.values().forEach(its -> requireEnough(mostBrokers, its));
-        for (BrokerConfig its : byId.values()) {
-            if (its.explicit(AuthorizerConfig.SUPER_USERS).isPresent()
-                    || its.explicit(AuthorizerConfig.ALLOW_EVERYONE).isPresent()) {
-                AuthorizerConfig.check(its);
-            }
-        }
+        byId.values().forEach(BrokerConfigs::checkRights);
         return new BrokerConfigs(byId, BrokerConfig.of(ofAll));
+    }
+
+    /**
+     * Returns the configs of a broker that starts in a running cluster.
+     *
+     * @param changes have priority over the former configs
+     * @throws IllegalArgumentException if a key or value is not allowed, or if the changes concern the whole cluster
+     */
+    public static BrokerConfig changed(BrokerConfig former, Map<String, String> changes, int brokerCount) {
+        changes.forEach((key, value) -> {
+            if (key == null || value == null) {
+                throw new IllegalArgumentException("brokerConfig: " + key + " is null (expected: a value)");
+            }
+            requireNoListeners(key, value);
+        });
+        BrokerConfig changed = former.withStatic(withOneSessionTimeout(changes));
+        changes.forEach((key, value) -> {
+            boolean isOfCluster = OF_CLUSTER.contains(key) || key.startsWith("ssl.");
+            if (isOfCluster && !changed.hasValueOf(former, key)) {
+                throw refusal(key, value, "the value with which the cluster has started, for all brokers");
+            }
+            // KIP-966: the cluster has stored the value of its start, which has priority over a broker's file.
+            if (former.clusterDefaults().containsKey(key) && !changed.hasValueOf(former, key)) {
+                throw refusal(
+                        key,
+                        value,
+                        "a change through Admin, for a topic or for all brokers, because a cluster with eligible leader"
+                                + " replicas ignores a new value in the file of a broker");
+            }
+        });
+        if (!Collections.disjoint(changes.keySet(), OF_COORDINATORS)) {
+            requireEnough(brokerCount, changed);
+        }
+        checkRights(changed);
+        return changed;
+    }
+
+    private static void requireNoListeners(String key, String value) {
+        if (key.endsWith(ListenerConfigs.LISTENERS) || key.endsWith(ListenerConfigs.PROTOCOLS)) {
+            throw refusal(
+                    key, value, "none, because security and extraListeners decide which listeners the brokers have");
+        }
+    }
+
+    private static void checkRights(BrokerConfig config) {
+        if (config.explicit(AuthorizerConfig.SUPER_USERS).isPresent()
+                || config.explicit(AuthorizerConfig.ALLOW_EVERYONE).isPresent()) {
+            AuthorizerConfig.check(config);
+        }
     }
 
     private static IllegalArgumentException refusal(String key, String value, String expected) {
@@ -117,6 +165,13 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, BrokerConfig> changed = new TreeMap<>(byId);
         changed.replaceAll((id, config) -> config.in(release));
         return new BrokerConfigs(changed, ofAdded.in(release));
+    }
+
+    /** {@return these configs, with other configs for one broker} */
+    public BrokerConfigs with(int id, BrokerConfig config) {
+        SortedMap<Integer, BrokerConfig> changed = new TreeMap<>(byId);
+        changed.put(id, config);
+        return new BrokerConfigs(changed, ofAdded);
     }
 
     /** {@return the configs of the broker with this id} */

@@ -27,7 +27,9 @@ import java.util.regex.Pattern;
 public final class KafkaRelease {
 
     /** The newest release. Its brokers offer everything that the handlers serve. */
-    public static final KafkaRelease NEWEST = new KafkaRelease("4.4", Map.of(), Set.of());
+    public static final KafkaRelease NEWEST = new KafkaRelease("4.4", "4.4", Map.of(), Set.of());
+
+    private static final String OLDEST_METADATA_OF_KAFKA_4 = "3.3";
 
     private static final String FILE = "releases.properties";
 
@@ -41,12 +43,19 @@ public final class KafkaRelease {
     private static final Pattern WITH_PATCH = Pattern.compile("(\\d\\.\\d)\\.\\d{1,2}");
 
     private final String name;
+
+    /** The release with which the cluster has begun. As in Kafka, an upgrade of the brokers keeps its metadata version and its features. */
+    private final String first;
+
+    /** Empty for the newest release. */
     private final Map<ApiKey, Short> highestVersions;
+
     private final Set<ApiKey> refused;
     private final SortedMap<String, ConfigDefinition> topicConfigs;
 
-    private KafkaRelease(String name, Map<ApiKey, Short> highestVersions, Set<ApiKey> refused) {
+    private KafkaRelease(String name, String first, Map<ApiKey, Short> highestVersions, Set<ApiKey> refused) {
         this.name = name;
+        this.first = first;
         this.highestVersions = highestVersions;
         this.refused = refused;
         this.topicConfigs = OlderTopicConfigs.of(name);
@@ -86,7 +95,45 @@ public final class KafkaRelease {
                 refused.add(key);
             }
         }
-        return new KafkaRelease(name, highestVersions, refused);
+        return new KafkaRelease(name, name, highestVersions, refused);
+    }
+
+    /**
+     * Returns another release, for a broker in the cluster of this release.
+     *
+     * @throws IllegalArgumentException if the testkit does not know the release, or if Kafka refuses such a broker in this cluster
+     */
+    KafkaRelease successor(String version) {
+        if (version.isEmpty()) {
+            throw new IllegalArgumentException("kafkaVersion: \"\" (expected: one of " + names() + ")");
+        }
+        KafkaRelease next = named(version);
+        if (!next.isSince(first)) {
+            throw new IllegalArgumentException("kafkaVersion: " + version + " (expected: " + first
+                    + " or newer, because the cluster has begun with Kafka " + first
+                    + ", and Kafka refuses a broker that is older than the metadata version of its cluster)");
+        }
+        if (next.isSince("4.0") && first.compareTo(OLDEST_METADATA_OF_KAFKA_4) < 0) {
+            throw new IllegalArgumentException("kafkaVersion: " + version
+                    + " (expected: at most 3.9, because the cluster has begun with Kafka " + first
+                    + ", and Kafka 4 needs the metadata version " + OLDEST_METADATA_OF_KAFKA_4 + " or newer)");
+        }
+        Set<ApiKey> refusedApis = EnumSet.noneOf(ApiKey.class);
+        refusedApis.addAll(next.refused);
+        if (first.compareTo("4.0") < 0) {
+            // KIP-848: the feature group.version stays at 0.
+            refusedApis.addAll(List.of(ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.CONSUMER_GROUP_DESCRIBE));
+        }
+        return new KafkaRelease(next.name, first, next.highestVersions, refusedApis);
+    }
+
+    /** {@return the configs of a broker that ran as another release: its features stay, and its other defaults are those of this release} */
+    Map<String, String> inherit(Map<String, String> configs, KafkaRelease former) {
+        Map<String, String> inherited = new LinkedHashMap<>(configs);
+        if (!former.isSince("3.6")) {
+            inherited.remove(VERIFICATION);
+        }
+        return configure(inherited);
     }
 
     private static Properties read() {
@@ -99,9 +146,16 @@ public final class KafkaRelease {
         return releases;
     }
 
+    /** {@return the name, such as {@code 3.9}} */
+    public String name() {
+        return name;
+    }
+
     /** {@return the highest version of an API that the release offers; -1 if it does not have the API} */
     public short highestVersion(ApiKey api) {
-        return this == NEWEST ? api.request().highestVersion() : highestVersions.getOrDefault(api, (short) -1);
+        return highestVersions.isEmpty()
+                ? api.request().highestVersion()
+                : highestVersions.getOrDefault(api, (short) -1);
     }
 
     /** {@return whether the brokers answer all requests of this API with UNSUPPORTED_VERSION} */

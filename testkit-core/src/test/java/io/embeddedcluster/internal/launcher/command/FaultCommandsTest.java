@@ -25,7 +25,12 @@ class FaultCommandsTest {
 
     @BeforeAll
     static void start() {
-        cluster = Cluster.builder().brokers(2).quorum(1).topic("orders", 1).start();
+        cluster = Cluster.builder()
+                .brokers(2)
+                .quorum(1)
+                .zones(2)
+                .topic("orders", 1)
+                .start();
         commands = new CommandLoop(AllCommands.of(cluster));
     }
 
@@ -47,6 +52,10 @@ class FaultCommandsTest {
     @CsvSource(delimiterString = "=>", textBlock = """
             split client | broker-1                      => split [client] from [broker-1]
             isolate broker-1                             => split [broker-1] from [broker-2, quorum-1]
+            isolate zone-a                               => split [broker-1, quorum-1] from [broker-2]
+            split client | zone-a                        => split [client] from [broker-1, quorum-1]
+            lag zone-b 5ms                               => zone-b lags by 5 ms
+            latency zone-b->zone-a 5ms                   => latency of 5 ms on [broker-2->broker-1, broker-2->quorum-1]
             refuse-clients broker-1                      => broker-1 refuses connections
             ignore-clients broker-1                      => broker-1 ignores connections
             lag broker-1 5ms                             => broker-1 lags by 5 ms
@@ -95,6 +104,19 @@ class FaultCommandsTest {
         Properties properties = cluster.clientProperties();
         properties.setProperty("request.timeout.ms", "200");
         return properties;
+    }
+
+    @Test
+    void aZoneDiesAndPausesByItsName() {
+        answer("kill zone-b");
+        assertThat(answer("status")).contains("broker-1=up broker-2=down quorum-1=up");
+        answer("start zone-b");
+        answer("pause zone-b");
+        assertThat(answer("status")).contains("broker-1=up broker-2=paused quorum-1=up");
+        assertThat(answer("resume zone-b")).isEqualTo("ok");
+        cluster.await().isRecovered();
+
+        assertThat(answer("kill zone-c")).isEqualTo("error no zone zone-c (expected: one of [zone-a, zone-b])");
     }
 
     @Test
