@@ -168,7 +168,7 @@ class AdministrationTest {
 
         alter(broker, new AlterConfigOp(new ConfigEntry(throttle, ""), OpType.DELETE));
 
-        assertThatThrownBy(() -> alter(broker, new AlterConfigOp(new ConfigEntry(throttle, "1000"), OpType.SET)))
+        assertThatThrownBy(() -> alter(broker, new AlterConfigOp(new ConfigEntry(throttle, "-1"), OpType.SET)))
                 .hasCauseInstanceOf(InvalidRequestException.class)
                 .hasMessageContaining(throttle);
         assertThatThrownBy(() -> alter(broker, new AlterConfigOp(new ConfigEntry("num.partitions", "2"), OpType.SET)))

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.engine.embedded;
 
-import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
+import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.ZoneLayout;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.engine.real;
 
-import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.NodeControl;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.OutsideEnsemble;
+import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
 import io.embeddedcluster.internal.engine.kafka.ZoneLayout;
 import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.real.ServerAddress.Ports;

@@ -82,6 +82,13 @@ public final class BrokerConfig implements ConfigReader {
      * @throws IllegalArgumentException if a name is unknown or a value is not allowed; names the first such config, and the allowed values
      */
     public static BrokerConfig of(Map<String, String> explicit) {
+        for (String name : BrokerConfigDefinitions.ONLY_DYNAMIC) {
+            if (explicit.containsKey(name)) {
+                throw new InvalidConfigException(
+                        name + " is not supported in the file of a broker, because Kafka ignores it"
+                                + " there (expected: a change through Admin.incrementalAlterConfigs)");
+            }
+        }
         return new BrokerConfig(
                         new TreeMap<>(Map.of(ConfigSource.STATIC_BROKER, new TreeMap<>(explicit))), KafkaRelease.NEWEST)
                 .with(new TreeMap<>(), new TreeMap<>());
@@ -180,6 +187,7 @@ public final class BrokerConfig implements ConfigReader {
     public static void validateChange(SortedMap<String, String> config) {
         List<String> fixed = config.keySet().stream()
                 .filter(name -> BrokerConfigDefinitions.BY_NAME.containsKey(name) && !isChangeable(name))
+                .filter(name -> !BrokerConfigDefinitions.ONLY_DYNAMIC.contains(name))
                 .toList();
         if (!fixed.isEmpty()) {
             throw new InvalidConfigException("Cannot update these configs dynamically: " + fixed);
@@ -245,6 +253,8 @@ public final class BrokerConfig implements ConfigReader {
     /** {@return all configs as administrators see them, sorted by name} */
     public List<ConfigEntry> entries() {
         return BrokerConfigDefinitions.BY_NAME.values().stream()
+                .filter(definition -> !BrokerConfigDefinitions.ONLY_DYNAMIC.contains(definition.name())
+                        || explicit(definition.name()).isPresent())
                 .map(definition -> entry(definition, synonymsOf(definition.name())))
                 .toList();
     }

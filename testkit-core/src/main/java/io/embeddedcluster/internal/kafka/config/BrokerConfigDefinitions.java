@@ -10,6 +10,7 @@ import io.embeddedcluster.internal.config.ConfigDefinition;
 import io.embeddedcluster.internal.config.ConfigDefinitions;
 import io.embeddedcluster.internal.config.ConfigRule;
 import io.embeddedcluster.internal.config.ConfigType;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -17,6 +18,12 @@ import java.util.SortedMap;
 final class BrokerConfigDefinitions {
 
     private static final String MAX_LONG = Long.toString(Long.MAX_VALUE);
+
+    /** The configs that only an administrator can set. A broker shows them only while they are set. */
+    static final List<String> ONLY_DYNAMIC = List.of(
+            "follower.replication.throttled.rate",
+            "leader.replication.throttled.rate",
+            "replica.alter.log.dirs.io.max.bytes.per.second");
 
     static final SortedMap<String, ConfigDefinition> BY_NAME = definitions();
 
@@ -86,6 +93,9 @@ final class BrokerConfigDefinitions {
         all.add("replica.high.watermark.checkpoint.interval.ms", ConfigType.LONG, "5000", ConfigRule.NONE);
         all.add("replica.lag.time.max.ms", ConfigType.LONG, "1000", atLeast(1));
         all.add("replica.selector.class", ConfigType.STRING, null, oneOf(BrokerConfig.RACK_AWARE_SELECTOR));
+        all.add("replication.quota.window.num", ConfigType.INT, "11", atLeast(1));
+        all.add("replication.quota.window.size.seconds", ConfigType.INT, "1", atLeast(1));
+        ONLY_DYNAMIC.forEach(name -> all.add(name, ConfigType.LONG, String.valueOf(Long.MAX_VALUE), atLeast(0)));
         all.add("unclean.leader.election.enable", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
         all.add("unclean.leader.election.interval.ms", ConfigType.LONG, "0", atLeast(0));
     }

@@ -32,11 +32,7 @@ final class ConfigsWithoutEffect {
                 "compression.gzip.level",
                 "compression.lz4.level",
                 "compression.zstd.level");
-        put(
-                all,
-                "Kafka throttles replication only if a broker config sets a rate, and these configs are refused here",
-                "follower.replication.throttled.replicas",
-                "leader.replication.throttled.replicas");
+        put(all, "a broker has only one log directory", "replica.alter.log.dirs.io.max.bytes.per.second");
         put(
                 all,
                 "topics with remote storage are refused, as by a Kafka broker on which it is disabled",

@@ -12,12 +12,16 @@ import io.embeddedcluster.internal.kafka.replica.FollowerFetch;
 import io.embeddedcluster.internal.kafka.replica.FollowerReplica;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A partition that this broker fetches from the leader, and whether it may be fetched now. */
 final class FollowedPartition {
+
+    /** How often a throttled partition looks at its quota, which an administrator can raise at any time. */
+    private static final Duration THROTTLE_PAUSE = Duration.ofMillis(50);
 
     private final Host host;
     private final FetchSettings settings;
@@ -28,7 +32,9 @@ final class FollowedPartition {
     private final Runnable onReady;
     private final FollowerAction.Handler actions = new Actions();
     private Timers.@Nullable Timer pause;
+    private Timers.@Nullable Timer throttlePause;
     private boolean ready = true;
+    private boolean hasCaughtUp;
     private OffsetsLookup offsetsLookup = OffsetsLookup.NONE;
     private int errorCount;
 
@@ -80,6 +86,21 @@ final class FollowedPartition {
         return ready && isFlushed();
     }
 
+    /** {@return whether the next fetch must leave this partition out} If so, the partition reports when its quota allows a fetch again. */
+    boolean waitsForQuota() {
+        // KIP-73: a throttle never holds back a replica that has caught up, or the ISR would shrink.
+        boolean mustWait = !hasCaughtUp && replica.throttle().isExceeded();
+        if (mustWait && throttlePause == null) {
+            throttlePause = host.timers().schedule(THROTTLE_PAUSE, () -> {
+                throttlePause = null;
+                if (!waitsForQuota()) {
+                    onReady.run();
+                }
+            });
+        }
+        return mustWait;
+    }
+
     /** {@return whether the leader's offsets must be looked up} The caller must then do so: the next call returns false. */
     boolean takeOffsetsLookup() {
         boolean wanted = offsetsLookup == OffsetsLookup.NEEDED;
@@ -115,6 +136,9 @@ final class FollowedPartition {
 
     void fetched(FollowerFetch asked, FetchAnswer answer) {
         run(follower.onFetched(asked, answer));
+        if (answer.error() == ErrorCode.NONE) {
+            hasCaughtUp = replica.log().endOffset() >= answer.highWatermark();
+        }
     }
 
     void leaderOffsets(long startOffset, long endOffset) {
@@ -131,6 +155,9 @@ final class FollowedPartition {
     void end() {
         if (pause != null) {
             pause.cancel();
+        }
+        if (throttlePause != null) {
+            throttlePause.cancel();
         }
     }
 
@@ -172,6 +199,7 @@ final class FollowedPartition {
 
         @Override
         public void append(FollowerAction.Append append) {
+            replica.throttle().count(append.records().remaining());
             run(follower.onAppended(appended(append.records(), append.leaderEpoch())));
             awaitFlush();
             onChange.accept(replica.topicPartition());

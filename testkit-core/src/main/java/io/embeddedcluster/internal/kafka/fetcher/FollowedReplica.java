@@ -12,6 +12,11 @@ import io.embeddedcluster.internal.kafka.replica.FollowerReplica;
  * @param topicId the topic's id
  * @param log the log to which fetched records are appended
  * @param follower decides what to fetch and when to truncate the log
+ * @param throttle slows the replica down while it is not in sync
  */
 public record FollowedReplica(
-        TopicPartition topicPartition, Uuid topicId, PartitionLog log, FollowerReplica follower) {}
+        TopicPartition topicPartition,
+        Uuid topicId,
+        PartitionLog log,
+        FollowerReplica follower,
+        FollowerThrottle throttle) {}

@@ -153,7 +153,7 @@ final class FollowerFetcher {
         List<FollowedPartition> ready = new ArrayList<>(unsettled.size());
         for (Iterator<FollowedPartition> each = unsettled.values().iterator(); each.hasNext(); ) {
             FollowedPartition partition = each.next();
-            if (partition.isReady()) {
+            if (partition.isReady() && !partition.waitsForQuota()) {
                 ready.add(partition);
                 each.remove();
             } else {

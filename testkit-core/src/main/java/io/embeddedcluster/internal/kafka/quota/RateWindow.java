@@ -20,6 +20,10 @@ final class RateWindow implements Usage {
 
     @Override
     public void add(double amount, double limit, long nowMillis) {
+        add(amount, nowMillis);
+    }
+
+    void add(double amount, long nowMillis) {
         if (samples.isEmpty() || nowMillis - samples.getLast().firstMillis >= window.sampleMillis()) {
             if (samples.size() > window.sampleCount()) {
                 samples.removeFirst();
@@ -33,17 +37,28 @@ final class RateWindow implements Usage {
 
     @Override
     public long excessMillis(double limit, long nowMillis) {
+        double used = used(nowMillis);
+        return samples.isEmpty() ? 0 : Math.max(0, Math.round(used / limit * 1000 - measuredMillis(nowMillis)));
+    }
+
+    /** {@return the amount per second since the oldest sample began} Missing samples do not count, so only one sample allows a burst. */
+    double rateSinceOldestSample(long nowMillis) {
+        double used = used(nowMillis);
+        return samples.isEmpty()
+                ? 0
+                : used * 1000 / Math.max(window.sampleMillis(), nowMillis - samples.getFirst().firstMillis);
+    }
+
+    /** Drops the samples that have left the window, and adds up the others. */
+    private double used(long nowMillis) {
         while (!samples.isEmpty() && nowMillis - samples.getFirst().lastMillis >= window.millis()) {
             samples.removeFirst();
-        }
-        if (samples.isEmpty()) {
-            return 0;
         }
         double used = 0;
         for (Sample sample : samples) {
             used += sample.amount;
         }
-        return Math.max(0, Math.round(used / limit * 1000 - measuredMillis(nowMillis)));
+        return used;
     }
 
     /** If the client has begun recently, the missing samples count as empty samples. */

@@ -17,6 +17,7 @@ final class EffectRunner {
     private final Host host;
     private final PartitionStateStore states;
     private final FollowerFetchers fetchers;
+    private final ReplicaThrottles throttles;
     private final PendingReplication pending;
     private final DelayedOperations delayed;
     private final Leaderships leaderships;
@@ -25,12 +26,14 @@ final class EffectRunner {
             Host host,
             PartitionStateStore states,
             FollowerFetchers fetchers,
+            ReplicaThrottles throttles,
             PendingReplication pending,
             DelayedOperations delayed,
             Leaderships leaderships) {
         this.host = host;
         this.states = states;
         this.fetchers = fetchers;
+        this.throttles = throttles;
         this.pending = pending;
         this.delayed = delayed;
         this.leaderships = leaderships;
@@ -81,7 +84,11 @@ final class EffectRunner {
                         .ifPresent(follower -> fetchers.add(
                                 role.leader(),
                                 new FollowedReplica(
-                                        hosted.topicPartition(), hosted.topicId(), hosted.log(), follower)));
+                                        hosted.topicPartition(),
+                                        hosted.topicId(),
+                                        hosted.log(),
+                                        follower,
+                                        throttles.ofFollower(hosted))));
             }
             delayed.wake(hosted.topicPartition());
             host.journal()

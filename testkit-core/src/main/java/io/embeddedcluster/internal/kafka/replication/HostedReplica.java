@@ -89,6 +89,10 @@ final class HostedReplica {
         return areNew;
     }
 
+    TopicSettings settings() {
+        return settings;
+    }
+
     /** Wakes this follower at the next change of the replica. */
     void addIdle(int nodeId, IdleFollower follower) {
         wakeFollower(nodeId);

@@ -107,13 +107,15 @@ public final class HostedReplicas {
                 host, FetchSettings.of(nodeId, brokerConfig.get()), this::brokerEpoch, delayed::wake);
         leaderships = new Leaderships(host);
         leaderships.listen(new LeadershipJournal(host.journal(), this::view));
-        effects = new EffectRunner(host, states, fetchers, pending, delayed, leaderships);
+        ReplicaThrottles throttles = new ReplicaThrottles(host, nodeId, brokerConfig);
+        effects = new EffectRunner(host, states, fetchers, throttles, pending, delayed, leaderships);
         reader = new ReplicaReader(
                 host,
                 image,
                 rules,
                 this,
                 effects,
+                throttles,
                 new RackAwareReplicaSelector(brokerConfig.get().isClosestReplicaRead(), image));
         appender = new ReplicaAppender(host, this, effects, pending, delayed);
         deleter = new RecordDeleter(this, delayed, observer);

@@ -30,6 +30,7 @@ public final class ReplicaReader {
     private final BrokerRules rules;
     private final HostedReplicas replicas;
     private final EffectRunner effects;
+    private final ReplicaThrottles throttles;
     private final RackAwareReplicaSelector replicaSelector;
 
     ReplicaReader(
@@ -38,12 +39,14 @@ public final class ReplicaReader {
             BrokerRules rules,
             HostedReplicas replicas,
             EffectRunner effects,
+            ReplicaThrottles throttles,
             RackAwareReplicaSelector replicaSelector) {
         this.host = host;
         this.image = image;
         this.rules = rules;
         this.replicas = replicas;
         this.effects = effects;
+        this.throttles = throttles;
         this.replicaSelector = replicaSelector;
     }
 
@@ -54,6 +57,17 @@ public final class ReplicaReader {
      */
     public PartitionReader forFetch(FetchParams params, boolean isNew) {
         return new PartitionReader(params, isNew);
+    }
+
+    /** {@return whether the records that followers get from this partition count for the replication quota} */
+    public boolean isThrottled(TopicPartition topicPartition) {
+        HostedReplica hosted = replicas.lookup(topicPartition).replicaOrNull();
+        return hosted != null && throttles.isThrottledLeader(hosted);
+    }
+
+    /** Counts a response to a follower, with the length of its {@linkplain #isThrottled throttled} records. */
+    public void countResponse(long throttledBytes) {
+        throttles.countSent(throttledBytes);
     }
 
     /**
@@ -253,6 +267,9 @@ public final class ReplicaReader {
             LogRead read = log.read(start, maxBytes, limit, atLeastOneBatch);
             if (read.error() != ErrorCode.NONE) {
                 return ReplicaRead.refused(read.error());
+            }
+            if (params.isFromFollower() && throttles.holdsBack(hosted, params.replicaId())) {
+                read = LogRead.nothingAt(start);
             }
             List<AbortedTransaction> aborted = params.isReadCommitted()
                     ? log.transactions().abortedBetween(fetch.fetchOffset(), read.nextOffset())

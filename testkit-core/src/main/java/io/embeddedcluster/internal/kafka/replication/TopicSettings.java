@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.kafka.replication;
 
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
+import io.embeddedcluster.internal.kafka.config.ThrottledReplicas;
 import io.embeddedcluster.internal.kafka.config.TopicConfig;
 import io.embeddedcluster.internal.kafka.log.LogConfig;
 import io.embeddedcluster.internal.kafka.replica.ReplicaSettings;
@@ -12,7 +13,13 @@ import java.util.SortedMap;
  * @param ofTopic the configs that are set for the topic
  * @param ofBroker the defaults for all other configs
  */
-record TopicSettings(SortedMap<String, String> ofTopic, BrokerConfig ofBroker, LogConfig log, ReplicaSettings replica) {
+record TopicSettings(
+        SortedMap<String, String> ofTopic,
+        BrokerConfig ofBroker,
+        LogConfig log,
+        ReplicaSettings replica,
+        ThrottledReplicas throttledLeaders,
+        ThrottledReplicas throttledFollowers) {
 
     static TopicSettings of(SortedMap<String, String> ofTopic, BrokerConfig ofBroker) {
         TopicConfig config = TopicConfig.of(ofTopic, ofBroker);
@@ -20,7 +27,13 @@ record TopicSettings(SortedMap<String, String> ofTopic, BrokerConfig ofBroker, L
                 config.minInsyncReplicas(),
                 ofBroker.replicaLagTimeMax().toMillis(),
                 ofBroker.release().hasStrictMinIsr());
-        return new TopicSettings(ofTopic, ofBroker, LogConfig.of(config, ofBroker), replica);
+        return new TopicSettings(
+                ofTopic,
+                ofBroker,
+                LogConfig.of(config, ofBroker),
+                replica,
+                ThrottledReplicas.of(config, "leader.replication.throttled.replicas"),
+                ThrottledReplicas.of(config, "follower.replication.throttled.replicas"));
     }
 
     /** {@return whether these settings were made from these configs} */

@@ -7,10 +7,11 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.stats.Rate;
+import org.apache.kafka.common.metrics.stats.SimpleRate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A real broker measures usage with two classes of Kafka's client. Our classes give the same throttle times for random usage. */
+/** A real broker measures usage with classes of Kafka's client. Our classes give the same throttle times for random usage. */
 class UsageTest {
 
     private static final double LIMIT = 1_000;
@@ -30,6 +31,22 @@ class UsageTest {
     private int step() {
         nowMillis += random.nextInt(300) == 0 ? 60_000 : random.nextInt(200);
         return random.nextInt(100) == 0 ? 5_000 : random.nextInt(120);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11, 1", "2, 1", "5, 3"})
+    void aWindowMeasuresSteadyReplicationAsKafkasSimpleRate(int samples, int seconds) {
+        MetricConfig config = config(samples, seconds);
+        SimpleRate real = new SimpleRate();
+        RateWindow ours = new RateWindow(new QuotaWindow(samples, seconds * 1000L));
+        for (int i = 0; i < STEPS; i++) {
+            nowMillis += random.nextInt(200);
+            int amount = random.nextInt(5_000);
+            real.record(config, amount, nowMillis);
+            ours.add(amount, nowMillis);
+
+            assertThat(ours.rateSinceOldestSample(nowMillis)).isCloseTo(real.measure(config, nowMillis), within(0.001));
+        }
     }
 
     @ParameterizedTest

@@ -192,6 +192,9 @@ final class PendingFetch implements DelayedOperation {
             request.respond(context.respondThrottled());
             return;
         }
+        if (params.isFromFollower()) {
+            reader.countResponse(throttledBytes());
+        }
         FetchResponse response = context.respond(answers);
         if (!leaders.isEmpty()) {
             new TreeSet<>(leaders)
@@ -205,6 +208,16 @@ final class PendingFetch implements DelayedOperation {
                                             .rack(broker.rack()))));
         }
         request.respond(response);
+    }
+
+    private long throttledBytes() {
+        long bytes = 0;
+        for (WantedPartition one : wanted) {
+            if (one.hasRecords() && reader.isThrottled(one.topicPartition)) {
+                bytes += one.read.records().sizeBytes();
+            }
+        }
+        return bytes;
     }
 
     private boolean exceedsQuota(Map<FetchKey, FetchResponse.PartitionData> answers) {
