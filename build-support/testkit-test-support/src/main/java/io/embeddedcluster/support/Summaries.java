@@ -20,6 +20,20 @@ public final class Summaries {
     public static String of(Class<?> testCase, Map<String, String> settings) {
         EngineTestKit.Builder engine = EngineTestKit.engine("junit-jupiter");
         settings.forEach((key, value) -> engine.configurationParameter("embeddedcluster.explore." + key, value));
+        return of(testCase, engine);
+    }
+
+    /** {@return the summaries of the cases whose names match a regular expression, also beyond the plan} They have the whole report of each find. */
+    public static String ofCases(Class<?> testCase, String names) {
+        return of(
+                testCase,
+                EngineTestKit.engine("junit-jupiter")
+                        .configurationParameter("embeddedcluster.explore.fail", "none")
+                        .configurationParameter("io.embeddedcluster.internal.explore.cases", names)
+                        .configurationParameter("io.embeddedcluster.internal.explore.further", "true"));
+    }
+
+    private static String of(Class<?> testCase, EngineTestKit.Builder engine) {
         return engine
                 .selectors(selectClass(ExplorationFiles.forget(testCase)))
                 .execute()

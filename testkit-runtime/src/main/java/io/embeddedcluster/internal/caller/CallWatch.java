@@ -156,10 +156,14 @@ public final class CallWatch implements AutoCloseable {
         if (!call.api().isEmpty()) {
             names.add(call.api());
         }
-        if (call.kind() == Kind.RESULT) {
-            notes.close(names);
-            return;
+        switch (call.kind()) {
+            case RESULT -> notes.close(names);
+            case ON_OWN_SOCKET -> threads.mayCallForTest(names);
+            case SINGLE, BATCHED -> open(call, objects, names, isPoll);
         }
+    }
+
+    private void open(Call call, List<Object> objects, Set<String> names, boolean isPoll) {
         List<StackTraceElement> stack = stack();
         // One overload can call another.
         if (stack.stream()

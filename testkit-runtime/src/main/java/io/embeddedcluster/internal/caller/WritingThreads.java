@@ -32,6 +32,7 @@ final class WritingThreads implements CallingThreads {
     private final Set<Set<String>> calls = new LinkedHashSet<>();
     private final Map<String, Thread> writersByPort = new LinkedHashMap<>();
     private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Set<String>>> listenersToTest = new CopyOnWriteArrayList<>();
     private final Map<Thread, CountDownLatch> stopped = new ConcurrentHashMap<>();
     private Optional<Thread> firstWorker = Optional.empty();
     private boolean hasSecondWorker;
@@ -41,7 +42,14 @@ final class WritingThreads implements CallingThreads {
         if (canStandAlone(stack)) {
             noteCall(names);
             listeners.forEach(listener -> listener.accept(names));
+        } else {
+            mayCallForTest(names);
         }
+    }
+
+    /** The present thread, which can be the thread of the test, begins a call with these names. */
+    void mayCallForTest(Set<String> names) {
+        listenersToTest.forEach(listener -> listener.accept(names));
     }
 
     private synchronized void noteCall(Set<String> names) {
@@ -128,6 +136,12 @@ final class WritingThreads implements CallingThreads {
     public Runnable showCalls(Consumer<Set<String>> listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
+    }
+
+    @Override
+    public Runnable showCallsOfTest(Consumer<Set<String>> listener) {
+        listenersToTest.add(listener);
+        return () -> listenersToTest.remove(listener);
     }
 
     @Override

@@ -20,7 +20,10 @@ public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> po
         /** Each request with these names can carry the call, until a call of the kind {@link #RESULT}. */
         BATCHED,
         /** The client has the result of a batched call. */
-        RESULT
+        RESULT,
+
+        /** The calling thread writes the request to a blocking socket, which shows the caller. The call only shows that the test is about to send. */
+        ON_OWN_SOCKET
     }
 
     /**

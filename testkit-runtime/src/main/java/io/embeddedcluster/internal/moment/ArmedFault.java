@@ -115,6 +115,7 @@ public final class ArmedFault implements Moments.Listener {
         Runnable removal = moments.listen(this);
         Runnable endOfLooks = ClientState.show(state -> aim.moment().startsWith(state.name()), this, moments);
         Runnable endOfCalls = StalledThread.showCalls(aim, this, moments);
+        Runnable endOfSends = LateInput.showSends(aim, this, moments);
         return moments.members()
                 .get(0)
                 .active()
@@ -125,7 +126,7 @@ public final class ArmedFault implements Moments.Listener {
                     Wakeups.raise();
                     removal.run();
                     endOfLooks.run();
-                    endOfCalls.run();
+                    endOfCalls.run(); endOfSends.run();
                     if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
                         throw new IllegalStateException(aim + " has not ended within " + DurationText.of(ACTION_LIMIT));
                     }
@@ -213,7 +214,7 @@ public final class ArmedFault implements Moments.Listener {
             return Optional.empty();
         }
         if (!occurrence.hasNode()) {
-            held.awaitRelease(ACTION_LIMIT);
+            held.awaitRelease(ACTION_LIMIT.plus(LongFaults.LONGEST));
             return Optional.empty();
         }
         return Optional.of(found.get().verdict().orElse(held.hold(found.get())));
@@ -235,7 +236,7 @@ public final class ArmedFault implements Moments.Listener {
     }
 
     /** Waits until the fault, which must have come, is undone or has failed. */
-    private void awaitEnd() {
+    void awaitEnd() {
         Polling.awaitOpen("the fault is over", ACTION_LIMIT.plus(LongFaults.LONGEST), ended);
     }
 

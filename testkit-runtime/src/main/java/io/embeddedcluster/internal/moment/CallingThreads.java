@@ -30,6 +30,9 @@ public interface CallingThreads {
      */
     Runnable showCalls(Consumer<Set<String>> listener);
 
+    /** As {@link #showCalls}, for the calls of the test. The listener must ignore the calls of other threads. */
+    Runnable showCallsOfTest(Consumer<Set<String>> listener);
+
     /** Keeps the thread that waits for the answer to a request from its read timeout, and returns a function that lets the thread go on. */
     Runnable stopReader(EdgeRequest request);
 }

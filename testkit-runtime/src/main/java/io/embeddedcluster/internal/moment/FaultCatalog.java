@@ -109,7 +109,7 @@ public final class FaultCatalog {
                                             context.instance().start();
                                         })),
                         Deployments.all(moments),
-                        Stream.of(StalledThread.onCallingThread()),
+                        Stream.of(StalledThread.onCallingThread(), LateInput.faultType(moments)),
                         members.stream()
                                 .flatMap(member -> member.systemFaults().faultTypes().stream())
                                 .filter(faultType -> faultType.apis().test(FaultType.EFFECT)),

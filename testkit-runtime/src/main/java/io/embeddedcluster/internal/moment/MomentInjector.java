@@ -51,16 +51,17 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }
         boolean needsAgent =
-                StalledThread.needsAgent(aim) || MomentNames.methodOf(moment).isPresent();
+                StalledThread.needsAgent(aim) || LateInput.is(aim) || MomentNames.methodOf(moment).isPresent();
         Runnable endOfThreads = needsAgent && moments.callers().threads().isEmpty() ? threads.get() : () -> {};
         SeenMoments seen = new SeenMoments(aim);
         Runnable removal = moments.listen(seen);
+        Runnable endOfSends = LateInput.showSends(aim, seen, moments);
         // Such a fault fails no test, because a correction can remove its target, such as the lifetime of a key.
         armed.whenWithoutTarget(() -> chain.unfired().printNow("A fault had nothing to act on: " + aim));
         Fault injected = armed.arm();
         chain.noteAtMoment(injected);
         chain.explain(injected, seen::explain, () -> {
-            removal.run();
+            removal.run(); endOfSends.run();
             endOfThreads.run();
         });
         return injected;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.moment;
 
+import java.util.stream.Stream;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.HostedApplication;
@@ -148,6 +149,11 @@ public final class Moments implements AutoCloseable {
     public Runnable listenToAll(Listener listener) {
         List<Runnable> removals = List.of(listen(listener), ClientState.show(any -> true, listener, this));
         return () -> removals.forEach(Runnable::run);
+    }
+
+    /** {@return the faults that wait for their moment, or have met it, and are not closed} */
+    Stream<ArmedFault> armedFaults() {
+        return listeners.stream().filter(ArmedFault.class::isInstance).map(ArmedFault.class::cast);
     }
 
     /** Watches the links and applications that the world has got since the last call. */

@@ -76,11 +76,11 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         return begun.way().canCauseFailure() && !canRefute && !SearchTime.isShort(first.time());
     }
 
-    /** Only the agent sees the answers to the test, and the method behind a request. */
+    /** Only the agent sees the answers to the test, its sends, and the method behind a request. */
     private boolean needsAgent() {
         boolean needsAnswers = !search.baselines().calls().isEmpty()
                 && first.evidence().differences().stream().anyMatch(Difference.Decisive.class::isInstance);
-        return needsAnswers || MomentNames.methodOf(begun.planned().moment()).isPresent();
+        return needsAnswers || begun.planned().lateInput().isPresent() || MomentNames.methodOf(begun.planned().moment()).isPresent();
     }
 
     /** A worker has the agent that stops a thread. */

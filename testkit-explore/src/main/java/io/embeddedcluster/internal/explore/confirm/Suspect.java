@@ -114,6 +114,14 @@ public final class Suspect {
         return isBorne ? Optional.empty() : Optional.of(endWithOtherCause(reason, condition));
     }
 
+    /** A test can rely on the time of its sends, for example if the application groups its messages by time. */
+    public Optional<JudgedCase> ifLateInputIsToBlame() {
+        return planned.lateInput()
+                .filter(send -> !execute(Rehearsal.withLateInput(send.call(), report.delayOfInput(), search.baselines()))
+                        .hasPassed())
+                .map(_ -> endWithOtherCause(SetAside.ASSUMES_TIME, "its last message comes late"));
+    }
+
     private JudgedCase endWithOtherCause(SetAside reason, String condition) {
         search.incidents().remark("The test also fails if " + condition + ".");
         return end(reason);

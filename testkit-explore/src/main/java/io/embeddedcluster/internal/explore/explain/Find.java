@@ -52,7 +52,7 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
         List<String> facts = new ArrayList<>();
         facts.add(FindText.head(run.report().kind(), spelling.begin(FindText.withoutFullStop(harm.words()))));
         facts.add(Label.FAULT.before(
-                Words.capitalized(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "."));
+                Words.capitalized(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "." + lateInput()));
         line.ifPresent(known -> facts.add(Label.LINE.before(known.sentence() + ".")));
         mechanism.text(spelling).map(Label.THEN::before).ifPresent(facts::add);
         warning.map(Label.LOG::before).ifPresent(facts::add);
@@ -73,6 +73,10 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
         Causes.of(report).skip(1).forEach(Find::cutBelowTest);
         report.setStackTrace(stack());
         return report;
+    }
+
+    private String lateInput() {
+        return run.report().delayOfInput().isZero() ? "" : " The last message of the test had waited for this fault.";
     }
 
     /** The first line has the words of a check or of a crash already. */

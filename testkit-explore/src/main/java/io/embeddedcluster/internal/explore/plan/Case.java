@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan;
 
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.Moments;
 import java.io.Serializable;
@@ -51,12 +52,21 @@ public record Case(Position position, List<ArmedFault.Aim> aims, boolean isInSet
         return aims.get(aims.size() - 1);
     }
 
-    /** {@return the faults, which are not armed yet} */
+    /** {@return the faults that hit the application} */
+    public List<ArmedFault.Aim> withoutLateInput() {
+        return aims.stream().filter(aim -> !LateInput.is(aim)).toList();
+    }
+
+    /** {@return the send of the test that waits for the fault} */
+    public Optional<ArmedFault.Aim> lateInput() {
+        return aims.stream().filter(LateInput::is).findFirst();
+    }
+
+    /** {@return the faults that hit the application, which are not armed yet} */
     public List<ArmedFault> prepareFaults(Moments moments) {
         Runnable allowEmptyChecks =
                 () -> moments.members().forEach(member -> member.active().allowEmptyChecks(true));
-        return aims.stream()
-                .map(aim -> new ArmedFault(moments, aim).whenFired(allowEmptyChecks))
+        return withoutLateInput().stream().map(aim -> new ArmedFault(moments, aim).whenFired(allowEmptyChecks))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan;
 
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.plan.Case.Position;
@@ -87,9 +88,9 @@ public record Plan(List<Case> cases, List<Case> further) {
         Plan whole = of(moments, baselines.momentsOfSetUp());
         List<Case> known = Stream.concat(whole.all(), spared(moments).stream()).toList();
         for (String name : except) {
-            // States of clients, early starts and the end of the last step come only in some explorations of a test.
+            // States of clients, early starts, late input and the end of the last step come only in some explorations of a test.
             boolean isOptional = ClientState.anyHasInName(name)
-                    || FaultType.START.contains(name)
+                    || FaultType.START.contains(name) || LateInput.hasInName(name)
                     || baselines.both().anyMatch(run -> run.counts().mentions(name));
             if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
                 throw PlanException.toMend("except: \"" + name

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore.run;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.bridge.Trial;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.plan.Baselines;
@@ -26,6 +28,8 @@ public final class Rehearsal extends RehearsalRun {
     private final Baselines baselines;
     private final Duration leastRest;
     private @Nullable String deployment;
+    private int lateSendNumber;
+    private Duration delayOfInput = Duration.ZERO;
 
     /** Holds the test for the usual rest, but at least for this time. */
     public Rehearsal(Baselines baselines, Duration leastRest) {
@@ -38,6 +42,14 @@ public final class Rehearsal extends RehearsalRun {
     public static Rehearsal after(String deployment, Baselines baselines) {
         Rehearsal run = new Rehearsal(baselines, Duration.ZERO);
         run.deployment = deployment;
+        return run;
+    }
+
+    /** {@return a run whose test stands still before its send with this number} */
+    public static Rehearsal withLateInput(int sendNumber, Duration delay, Baselines baselines) {
+        Rehearsal run = new Rehearsal(baselines, Duration.ZERO);
+        run.lateSendNumber = sendNumber;
+        run.delayOfInput = delay;
         return run;
     }
 
@@ -67,7 +79,7 @@ public final class Rehearsal extends RehearsalRun {
 
     @Override
     public Duration limit() {
-        return BaselineRun.LIMIT;
+        return BaselineRun.LIMIT.plus(delayOfInput);
     }
 
     @Override
@@ -88,10 +100,13 @@ public final class Rehearsal extends RehearsalRun {
                 callers.code(),
                 baselines.hold(),
                 wait -> watchdog.hold(wait.line(), () -> held.after(wait)));
-        return holding(
-                world,
-                () -> {
-                    waits.close();
+        AtomicInteger sendCount = new AtomicInteger();
+        Runnable endOfSends = LateInput.beforeEachSend(world.moments(), () -> {
+            if (sendCount.incrementAndGet() == lateSendNumber) {
+                rest.sleep(delayOfInput);
+            }
+        });
+        return holding( world, () -> { endOfSends.run(); waits.close();
                     watchdog.close();
                     clock.close();
                     progress.close();

@@ -48,7 +48,7 @@ final class ReportDraft implements AutoCloseable {
                 .limit(faults.fired().isEmpty() ? 0 : MOST_NOTES)
                 .toList();
         boolean mayGetSecondFault = run.purpose() == Purpose.SEARCH
-                && faults.all().size() == 1
+                && run.planned().aims().size() == 1
                 && run.early().isEmpty();
         return new RunReport(
                 run.keepsRecord() ? record : null,
@@ -64,7 +64,7 @@ final class ReportDraft implements AutoCloseable {
                         .orElse(null),
                 notes,
                 test.time(),
-                test.longestHold(),
+                test.longestHold(), test.delayOfInput(),
                 run.isInKeptContext(),
                 mayGetSecondFault ? later.secondFaults() : List.of());
     }

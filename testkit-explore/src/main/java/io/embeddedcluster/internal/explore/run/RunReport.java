@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes the dead threads and the differences, each as a part of a sentence
  * @param time of the test on the clock of its JVM, without the time that its waits have not counted, unless the fault is long
  * @param longestHold for which the thread of the test has stood still
+ * @param delayOfInput for which the last send of the test has waited for the fault; zero without late input
  * @param isInKeptContext whether the run has used the application context of an earlier run
  * @param secondFaults the faults that a further case can add
  */
@@ -38,7 +39,7 @@ public record RunReport(
         @Nullable String warning,
         List<String> notes,
         Duration time,
-        Duration longestHold,
+        Duration longestHold, Duration delayOfInput,
         boolean isInKeptContext,
         List<LaterMoments.SecondFault> secondFaults)
         implements Serializable {

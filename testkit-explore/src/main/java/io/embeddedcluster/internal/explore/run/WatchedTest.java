@@ -30,6 +30,7 @@ final class WatchedTest implements AutoCloseable {
     private final Moments moments;
     private final ArmedFaults faults;
     private final HeldTest held;
+    private final HeldInput input;
     private final TestThread thread;
     private final TestWaits waits;
     private final Optional<CallsToApplication> calls;
@@ -40,7 +41,8 @@ final class WatchedTest implements AutoCloseable {
         this.faults = faults;
         moments = world.moments();
         held = run.purpose().hold(rest, run.baselines().hold(), Rest.usual(moments));
-        thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
+        input = new HeldInput(run.planned(), moments);
+ thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
         waits = TestWaits.holding(
                 moments,
                 callers.code(),
@@ -86,7 +88,7 @@ final class WatchedTest implements AutoCloseable {
     /** The test method has ended. */
     @Override
     public void close() {
-        waits.close();
+        waits.close(); input.close();
         calls.ifPresent(CallsToApplication::close);
         time = hasLongFault() ? run.elapsed() : run.elapsed().minus(held.uncounted());
         thread.close();
@@ -112,6 +114,10 @@ final class WatchedTest implements AutoCloseable {
     /** {@return the calls of the test to its application; empty if they are not known} */
     Optional<List<AnsweredCall>> calls() {
         return calls.flatMap(CallsToApplication::answered);
+    }
+
+    Duration delayOfInput() {
+        return input.time();
     }
 
     Duration longestHold() {

@@ -16,7 +16,8 @@ public final class RedisTraffic extends SystemTraffic {
             List.of(
                     Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType")
                             .withSubject("getArgs", "getFirstEncodedKey"),
-                    Call.of("org.redisson.command.CommandAsyncService.async", "", "getName")),
+                    Call.of("org.redisson.command.CommandAsyncService.async", "", "getName"),
+                    Call.of("redis.clients.jedis.Connection.sendCommand", "", "getCommand").as(ClientCalls.Kind.ON_OWN_SOCKET)),
             Set.of(),
             Set.of(
                     "redis.clients.jedis.Jedis.blpop",

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.explore.plan.agenda;
 
+import io.embeddedcluster.internal.moment.LateInput;
+import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
@@ -34,6 +36,9 @@ public final class Agenda {
     /** One of so many cases is on an error path, while the plan has cases left. */
     private static final int TURN_OF_ERROR_PATHS = 4;
 
+    /** One of so many cases has late input, while the plan has cases left. */
+    private static final int TURN_OF_LATE_INPUT = 5;
+
     /** A dull fault at a dull moment can still be the only case that shows a bug. So a case is due after so many turns for each place in the plan. */
     private static final int TURNS_PER_PLACE = 3;
 
@@ -50,7 +55,9 @@ public final class Agenda {
     private final Set<String> urgentMoments;
     private final List<Case> planned = new ArrayList<>();
     private final List<Case> onErrorPaths = new ArrayList<>();
+    private final List<Case> withLateInput = new ArrayList<>();
     private final List<Case> further = new ArrayList<>();
+    private final LateInputs lateInputs = new LateInputs();
 
     /** All cases outside of the plan, also those that have begun. */
     private final List<Case> beyondPlan = new ArrayList<>();
@@ -95,12 +102,12 @@ public final class Agenda {
 
     /** {@return whether no case waits} After a find, the user has work to do, and need not wait for the cases beyond the plan. */
     public boolean isEmpty() {
-        return planned.isEmpty() && (hasFind || (onErrorPaths.isEmpty() && further.isEmpty()));
+        return planned.isEmpty() && (hasFind || furtherCount() == 0);
     }
 
     /** {@return the number of the cases beyond the plan that wait} */
     public int furtherCount() {
-        return onErrorPaths.size() + further.size();
+        return onErrorPaths.size() + withLateInput.size() + further.size();
     }
 
     /** {@return all cases outside of the plan, also the cases that have begun} */
@@ -139,6 +146,9 @@ public final class Agenda {
         if (!onErrorPaths.isEmpty() && (planned.isEmpty() || takenCount % TURN_OF_ERROR_PATHS == 0)) {
             return takeBest(onErrorPaths);
         }
+        if (!withLateInput.isEmpty() && (planned.isEmpty() || takenCount % TURN_OF_LATE_INPUT == 0)) {
+            return takeBest(withLateInput);
+        }
         return takeBest(planned.isEmpty() ? further : planned);
     }
 
@@ -166,7 +176,7 @@ public final class Agenda {
     }
 
     private double promise(Case waiting) {
-        return Yields.of(waiting.lastAim().fault())
+        return Yields.of(waiting.withoutLateInput().getLast().fault())
                 * keys(waiting)
                         .mapToDouble(key -> (WORTH_OF_NEWS + worths.getOrDefault(key, 0.0))
                                 / (WORTH_OF_NEWS + costs.getOrDefault(key, 0.0)))
@@ -174,7 +184,8 @@ public final class Agenda {
     }
 
     private static Stream<String> keys(Case any) {
-        return Stream.of(any.lastAim().fault(), any.lastAim().moment());
+        ArmedFault.Aim last = any.withoutLateInput().getLast();
+        return Stream.of(last.fault(), last.moment());
     }
 
     /** Takes note of the first run of a case. */
@@ -185,13 +196,15 @@ public final class Agenda {
             failed.add(tried.withoutCall());
         }
         hasFind |= result.isFind();
+        lateInputs.learn(tried, result, run);
+        Stream.of(withLateInput, further).forEach(waiting -> waiting.removeIf(lateInputs::cannotJudge));
         // The fault can still act at another call, and has not met its moment until then.
         if (result == Judgment.NO_TARGET) {
             begun.remove(tried.withoutCall());
         }
         run.ifPresent(runReport -> {
             Stream<String> errorPaths =
-                    runReport.secondFaults().stream().map(second -> second.aim().moment());
+                    runReport.secondFaults().stream().map(LaterMoments.SecondFault::aim).filter(aim -> !LateInput.is(aim)).map(ArmedFault.Aim::moment);
             boolean hasNews =
                     seen.addAll(Stream.of(Stream.of(runReport.signature()), runReport.notes().stream(), errorPaths)
                             .flatMap(some -> some)
@@ -213,20 +226,20 @@ public final class Agenda {
 
     /** Many first faults lead to the same new moment, and one of them is enough. */
     private void add(Case pair, LaterMoments.SecondFault second) {
-        if (!isWanted.test(pair, second)) {
+        if (!isWanted.test(pair, second) || lateInputs.cannotJudge(pair)) {
             return;
         }
         boolean isNew = learned.size() < MOST_LEARNED
                 && learned.add(
-                        pair.moment().equals(second.aim().moment())
+                        pair.moment().equals(second.aim().moment()) || pair.lateInput().isPresent()
                                 ? pair.withoutCall()
                                 : second.aim().fault() + " " + second.aim().moment());
         if ((isNew || earlier.wasSuspicious(pair)) && names.add(pair.name())) {
             beyondPlan.add(pair);
             if (earlier.wasSuspicious(pair)) {
                 planned.add(0, pair);
-            } else if (second.isOnErrorPath()) {
-                onErrorPaths.add(pair);
+            } else if (second.isPromising()) {
+                (pair.lateInput().isPresent() ? withLateInput : onErrorPaths).add(pair);
             } else {
                 further.add(Math.min(further.size(), 2 * learned.size()), pair);
             }

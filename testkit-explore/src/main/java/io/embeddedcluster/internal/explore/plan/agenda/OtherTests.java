@@ -27,7 +27,7 @@ public final class OtherTests {
 
         /** Two tests show one bug if the same moment leads to the same harm. The invocations of one method also share their signatures. */
         private Stream<String> keys() {
-            return Stream.of(planned.lastAim().moment(), test.replaceFirst("\\[.*", "") + signature)
+            return Stream.of(planned.withoutLateInput().getLast().moment(), test.replaceFirst("\\[.*", "") + signature)
                     .map(place -> category + " " + kind + " " + place);
         }
     }

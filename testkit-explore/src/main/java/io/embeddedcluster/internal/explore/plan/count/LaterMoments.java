@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.Verdict;
@@ -20,7 +21,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds the places for a second fault in a run with one fault: the error paths of the application, its reconnects, and the reads that fill its caches again. Threading: any thread. */
+/** Finds the places for a second fault in a run with one fault: the error paths of the application, its reconnects, the reads that fill its caches again, and the last send of the test. Threading: any thread. */
 public final class LaterMoments implements Moments.Listener, AutoCloseable {
 
     private static final int MOST_NAMES = 2_000;
@@ -29,9 +30,10 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     /**
      * A fault that could have come after the first fault.
      *
-     * @param isOnErrorPath whether no run without faults has the moment, or whether only a restart has led to this call
+     * @param isPromising whether no run without faults has the moment, or whether only a restart has led to this call. Late input is promising if the
+     *     application has received no message after the first fault
      */
-    public record SecondFault(ArmedFault.Aim aim, boolean isOnErrorPath, boolean needsSkippedTime)
+    public record SecondFault(ArmedFault.Aim aim, boolean isPromising, boolean needsSkippedTime)
             implements Serializable {}
 
     private record Place(String moment, FaultType.Side side) {}
@@ -49,6 +51,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     /** The first of each usual read after a fault that can have emptied the caches of the application. */
     private final Map<Place, Call> rereads = new LinkedHashMap<>();
 
+    private final EarlyInput input;
     private Optional<SecondFault> again = Optional.empty();
     private Optional<SecondFault> kill = Optional.empty();
     private Runnable removal = () -> {};
@@ -58,7 +61,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
         this.moments = moments;
         this.aim = aim;
         this.first = first;
-        this.isUsual = isUsual;
+        this.isUsual = isUsual; input = new EarlyInput(first);
     }
 
     /**
@@ -69,13 +72,14 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     public static LaterMoments begin(
             Moments moments, ArmedFault.Aim aim, ArmedFault first, BiPredicate<String, Occurrence> isUsual) {
         LaterMoments listener = new LaterMoments(moments, aim, first, isUsual);
-        listener.removal = moments.listen(listener);
+        List<Runnable> removals = List.of(moments.listen(listener), LateInput.beforeEachSend(moments, listener.input::noteSend));
+        listener.removal = () -> removals.forEach(Runnable::run);
         return listener;
     }
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
-        if (occurrence.isOf(aim.moment())) {
+        input.note(occurrence); if (occurrence.isOf(aim.moment())) {
             noteRepetition(occurrence);
         }
         if (counts.size() < MOST_NAMES
@@ -148,7 +152,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             places.putAll(rereads);
             usual = Set.copyOf(rereads.keySet());
             kill.ifPresent(faults::add);
-            again.ifPresent(faults::add);
+            again.ifPresent(faults::add); input.lateInput().ifPresent(faults::add);
         }
         if (!places.isEmpty()) {
             Function<Occurrence, List<MomentCounts.Option>> options = MomentCounts.Option.at(moments);

@@ -30,23 +30,28 @@ public final class ClientHooks {
     private static final String POLL = "cannot prolong this wait of the test";
     private static final String STALL = "cannot keep a stalled thread from its read timeout";
 
+    private static final String LATE_INPUT = "cannot let the input of the test come late";
+
     private ClientHooks() {}
 
     /** {@return the hooks} */
     public static List<Hook> of(ClientCalls clients) {
         return Stream.of(
                         Stream.of(Hook.in(SOCKET_WRITE, CALLER), Hook.in(SOCKET_READ, STALL)),
-                        clients.calls().stream().map(call -> Hook.in(call.method(), CALLER)),
-                        clients.calls().stream().flatMap(call -> getters(call, clients)),
+                        clients.calls().stream().map(call -> Hook.in(call.method(), lossWithout(call))), clients.calls().stream().flatMap(call -> getters(call, clients)),
                         clients.receipts().stream().map(method -> Hook.in(method, RECEIPT)),
                         clients.polls().stream().map(method -> Hook.in(method, POLL)))
                 .flatMap(some -> some)
                 .toList();
     }
 
+    private static String lossWithout(Call call) {
+        return call.kind() == ClientCalls.Kind.ON_OWN_SOCKET ? LATE_INPUT : CALLER;
+    }
+
     /** Two versions of a client can spell a getter with and without "get", so one of these spellings must fit. */
     private static Stream<Hook> getters(Call call, ClientCalls clients) {
-        Hook hook = Hook.in(call.method(), CALLER);
+        Hook hook = Hook.in(call.method(), lossWithout(call));
         return call.getters().stream()
                 .collect(Collectors.groupingBy(
                         getter -> getter.replaceFirst("^get", "").toLowerCase(Locale.ROOT)))
@@ -54,8 +59,7 @@ public final class ClientHooks {
                 .stream()
                 .map(spellings -> new Hook(
                         hook.type(),
-                        hook.part() + " with the getter " + spellings.get(0),
-                        CALLER,
+                        hook.part() + " with the getter " + spellings.get(0), hook.loss(),
                         type -> readableTypes(type, clients).anyMatch(each -> hasGetter(each, spellings))));
     }
 

@@ -41,8 +41,7 @@ class AgendaTest {
                 null,
                 List.of(note),
                 Duration.ZERO,
-                Duration.ZERO,
-                false,
+                Duration.ZERO, Duration.ZERO, false,
                 List.of(seconds)));
     }
 
