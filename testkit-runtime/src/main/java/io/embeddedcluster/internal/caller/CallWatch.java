@@ -52,6 +52,7 @@ public final class CallWatch implements AutoCloseable {
     private final CallingMethods methods = new CallingMethods();
     private final WritingThreads threads = new WritingThreads();
     private final Set<Thread> receivers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Set<String> foreignAdministrators = ConcurrentHashMap.newKeySet();
     private final Map<ClientCalls, Runnable> removals = new ConcurrentHashMap<>();
     private final Runnable removalOfSockets;
     private volatile TestCode code;
@@ -150,7 +151,7 @@ public final class CallWatch implements AutoCloseable {
     /** @param isPoll whether the call asks for messages, as the listeners of the test do too */
     private void note(Call call, List<Object> objects, boolean isPoll) {
         Set<String> names = names(call, objects);
-        if (names.isEmpty()) {
+        if (names.isEmpty() || (call.kind() == Kind.ADMINISTRATION && !administersForApplication(names))) {
             return;
         }
         if (!call.api().isEmpty()) {
@@ -159,8 +160,24 @@ public final class CallWatch implements AutoCloseable {
         switch (call.kind()) {
             case RESULT -> notes.close(names);
             case ON_OWN_SOCKET -> threads.mayCallForTest(names);
+            case ADMINISTRATION -> open(call.as(Kind.SINGLE), objects, names, isPoll);
             case SINGLE, BATCHED -> open(call, objects, names, isPoll);
         }
+    }
+
+    private boolean administersForApplication(Set<String> clientIds) {
+        boolean isOfApplication = code.lineOfApplication(stack()).isPresent();
+        if (isOfApplication) {
+            foreignAdministrators.removeAll(clientIds);
+        } else {
+            foreignAdministrators.addAll(clientIds);
+        }
+        return isOfApplication;
+    }
+
+    /** {@return as {@link CallerSource#isForeignAdministrator}} */
+    boolean isForeignAdministrator(String clientId) {
+        return foreignAdministrators.contains(clientId);
     }
 
     private void open(Call call, List<Object> objects, Set<String> names, boolean isPoll) {

@@ -89,6 +89,11 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     }
 
     @Override
+    public boolean isForeignAdministrator(String clientId) {
+        return watch.filter(known -> known.isForeignAdministrator(clientId)).isPresent();
+    }
+
+    @Override
     public Optional<CallingThreads> threads() {
         return watch.filter(CallWatch::hasAgent).map(CallWatch::threads);
     }

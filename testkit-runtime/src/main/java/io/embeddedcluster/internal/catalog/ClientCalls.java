@@ -19,6 +19,9 @@ public record ClientCalls(List<Call> calls, Set<String> receipts, Set<String> po
         SINGLE,
         /** Each request with these names can carry the call, until a call of the kind {@link #RESULT}. */
         BATCHED,
+        /** As {@link #SINGLE}, for a client whose requests are {@linkplain SystemTraffic#isAdministration administration}. The only name is its id. */
+        ADMINISTRATION,
+
         /** The client has the result of a batched call. */
         RESULT,
 

@@ -23,6 +23,11 @@ public class SystemTraffic {
         return false;
     }
 
+    /** {@return whether a request manages the servers} Tests and libraries make such requests too, and only the application's requests have their role. */
+    public boolean isAdministration(String api) {
+        return false;
+    }
+
     /** {@return the beginnings of the names of all classes that pass the error of a fault on to their caller} */
     public List<String> libraryPackages() {
         return List.of();

@@ -25,6 +25,11 @@ public interface CallerSource {
         return List.of();
     }
 
+    /** {@return whether the last call of the administrator with this client id has come from the test or from a library} */
+    default boolean isForeignAdministrator(String clientId) {
+        return false;
+    }
+
     /** {@return the line of the application that is nearest to a request} */
     default Optional<CallLine> lineOf(EdgeRequest request) {
         return Optional.empty();

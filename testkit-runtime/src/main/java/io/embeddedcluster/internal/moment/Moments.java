@@ -309,7 +309,9 @@ public final class Moments implements AutoCloseable {
         }
 
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
-            RequestRole role = traffic.role(request.api());
+            RequestRole role = traffic.isAdministration(request.api()) && callers.isForeignAdministrator(request.clientId())
+                    ? RequestRole.NONE
+                    : traffic.role(request.api());
             if (request.isFromNode()) {
                 return Optional.empty();
             }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.fault.kafka;
 
+import java.util.stream.Stream;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
@@ -12,8 +13,7 @@ import java.util.Set;
 
 /** The moments of the clients of brokers and quorum nodes. */
 public final class KafkaTraffic extends SystemTraffic {
-    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
-            List.of(
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(Stream.concat(AdminRequests.calls(), Stream.of(
                     Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic", "getClientId")
                             .as(Kind.BATCHED),
                     Call.of(
@@ -27,7 +27,7 @@ public final class KafkaTraffic extends SystemTraffic {
                                     "topic")
                             .as(Kind.RESULT),
                     Call.of("org.apache.kafka.clients.consumer.KafkaConsumer.poll", "FETCH", "clientId", "getClientId"),
-                    Call.of("org.apache.kafka.clients.consumer.KafkaShareConsumer.poll", "SHARE_FETCH", "clientId")),
+                    Call.of("org.apache.kafka.clients.consumer.KafkaShareConsumer.poll", "SHARE_FETCH", "clientId"))).toList(),
             Set.of(
                     "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
                     "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),
@@ -66,8 +66,13 @@ public final class KafkaTraffic extends SystemTraffic {
                                 ? RequestRole.CONFIRMS
                                 : ZNODE_READS.contains(api)
                                         ? RequestRole.READS
-                                        : RegistryRequests.role(api).orElse(RequestRole.NONE);
+                                        : RegistryRequests.role(api).or(() -> AdminRequests.role(api)).orElse(RequestRole.NONE);
         };
+    }
+
+    @Override
+    public boolean isAdministration(String api) {
+        return AdminRequests.role(api).isPresent();
     }
 
     @Override
