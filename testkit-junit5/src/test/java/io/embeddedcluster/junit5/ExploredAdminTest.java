@@ -29,7 +29,10 @@ class ExploredAdminTest {
     @Test
     void tenantThatLacksItsSecondTopicAfterALostAnswerIsFound() {
         assertThat(summary(WrongTestCase.class))
-                .contains(" 1 with a bug", "Just after CREATE_TOPICS of topic shop-orders", "Tenants.create(Tenants.java:");
+                .contains(
+                        " 1 with a bug",
+                        "Just after CREATE_TOPICS of topic shop-orders",
+                        "Tenants.create(Tenants.java:");
     }
 
     @Test

@@ -53,7 +53,8 @@ final class Shipper implements AutoCloseable {
     }
 
     private void consume(Properties settings) {
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), this::read)) {
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), this::read)) {
             consumer.subscribe(List.of("orders"));
             while (!isClosed) {
                 try {
@@ -77,14 +78,18 @@ final class Shipper implements AutoCloseable {
         try {
             return habit == Habit.SHIPS_ANY_BYTES
                     ? new String(order, StandardCharsets.UTF_8)
-                    : StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(order)).toString();
+                    : StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(order))
+                            .toString();
         } catch (CharacterCodingException malformed) {
             throw new SerializationException("no order in " + topic, malformed);
         }
     }
 
     private void ship(KafkaConsumer<String, String> consumer) {
-        List<String> parcel = StreamSupport.stream(consumer.poll(Duration.ofMillis(200)).spliterator(), false)
+        List<String> parcel = StreamSupport.stream(
+                        consumer.poll(Duration.ofMillis(200)).spliterator(), false)
                 .map(ConsumerRecord::value)
                 .toList();
         if (!parcel.isEmpty()) {

@@ -36,7 +36,9 @@ final class Tenants implements AutoCloseable {
 
     private boolean create(String topic, int partitionCount) throws InterruptedException {
         try {
-            admin.createTopics(List.of(new NewTopic(topic, partitionCount, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic(topic, partitionCount, (short) 1)))
+                    .all()
+                    .get();
             return true;
         } catch (ExecutionException failure) {
             return expectsOwnTopic && failure.getCause() instanceof TopicExistsException;

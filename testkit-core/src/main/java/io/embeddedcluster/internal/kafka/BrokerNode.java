@@ -43,7 +43,6 @@ import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
-import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.peer.LeaderRequests;
@@ -474,9 +473,9 @@ public final class BrokerNode {
         return replicas.view(topicPartition);
     }
 
-    /** Deletes all committed records of a partition that this broker leads. Returns false if DeleteRecords would get an error. */
-    public boolean deleteRecords(TopicPartition topicPartition) {
-        return replicas.deleter().delete(topicPartition, -1).error() == ErrorCode.NONE;
+    /** {@return the replicas, for the faults that append or delete records} */
+    public HostedReplicas hostedReplicas() {
+        return replicas;
     }
 
     /**

@@ -103,6 +103,7 @@ class ReportInBrowserTest {
         return new Grid.Case(
                 fault + " " + call,
                 List.of(new Grid.Fault("SET of key <b>größe", call, fault)),
+                category.equals("PASSED") ? "Cart.add(Cart.java:9)" : "",
                 category,
                 reason,
                 category.equals("DEADLINE"),
@@ -149,7 +150,7 @@ class ReportInBrowserTest {
                         browser.ask(
                                 "[...document.querySelector('.grid').rows].map(row => [...row.cells].map(cell => cell.textContent).join('|'))"))
                 .isEqualTo(
-                        "|A request or an answer is lost|A server dies or is replaced|No server is reachable,SET of key <b>größe|✕1/3lose-answer|–|·");
+                        "|A request or an answer is lost|A server dies or is replaced|No server is reachable,Cart.add(Cart.java:9)SET of key <b>größe|✕1/3lose-answer|–|·");
 
         follow(".grid td:nth-child(2) a", "The message");
         assertThat(browser.text("#status")).isEqualTo("Bug");

@@ -59,7 +59,8 @@ final class CaseStory {
                 .or(suspect::ifBugIsKnown)
                 .or(suspect::ifRepeatCompletesWork)
                 .or(suspect::ifSecondStartIsToBlame)
-                .or(suspect::ifLateInputIsToBlame).or(suspect::unlessItComesAgain)
+                .or(suspect::ifLateInputIsToBlame)
+                .or(suspect::unlessItComesAgain)
                 .or(suspect::ifTimeIsToBlame)
                 .orElseGet(suspect::show);
         if (end.result().showsBug()) {

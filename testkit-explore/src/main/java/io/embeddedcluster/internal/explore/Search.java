@@ -7,13 +7,14 @@ import io.embeddedcluster.internal.explore.judge.SetAside;
 import io.embeddedcluster.internal.explore.judge.Unjudged;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.agenda.Agenda;
+import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.explore.summary.JudgedCase;
-import io.embeddedcluster.internal.report.Picture;
 import io.embeddedcluster.internal.text.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Begins the cases of an agenda until the time is over, as many at once as the way allows. Threading: the thread of the exploration. */
@@ -74,9 +75,11 @@ final class Search {
         }
         JudgedCase end = story.end(isStopped);
         Result result = end.result();
-        agenda.learn(planned, result, parts.runs().await(story.firstRun()).runReport());
+        Optional<RunReport> report = parts.runs().await(story.firstRun()).runReport();
+        agenda.learn(planned, result, report);
         parts.pictures().add(Shown.line(planned.words()), end.picture(), result == Judgment.PASSED, result.isFind());
-        results.put(planned, end.with(Picture.NONE));
+        results.put(
+                planned, end.forSummary(report.flatMap(RunReport::lineAtFault).orElse("")));
         if (result.isFind() || result == SetAside.NOT_REPEATED) {
             parts.way().giveBack(parts.time(), story.begun().begin());
         }

@@ -156,7 +156,7 @@ class ExplorationResultTest {
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.also=readonly"))
                         .get(0))
                 .hasMessageContaining(
-                        "also: [readonly] (expected: some of [read-only, second-replica, lose-data, replace-context]");
+                        "also: [readonly] (expected: some of [read-only, second-replica, lose-data, replace-context, unreadable-record]");
         assertThat(failures(run(CarelessTestCase.class, FAIL + "always")).get(0))
                 .hasMessageContaining("fail: always (expected: ");
         assertThat(failures(run(CarelessTestCase.class, "embeddedcluster.explore.except=a,,b"))

@@ -46,7 +46,7 @@ public record FaultType(
 
     /** Only some deployments can meet these faults, so a plan has them only if the user asks for them. */
     public static final List<String> ON_REQUEST =
-            List.of("read-only", "second-replica", "lose-data", "replace-context");
+            List.of("read-only", "second-replica", "lose-data", "replace-context", "unreadable-record");
 
     /** When the fault comes. */
     public enum Side {
@@ -68,6 +68,9 @@ public record FaultType(
         LOSES_SILENTLY,
         /** The server loses all its data. So a failure counts only if the application never works again. */
         LOSES_DATA,
+
+        /** The fault adds a message before the input of the test. So a failure counts only if the application stops, or loses other messages. */
+        ADDS_INPUT,
 
         /** Servers, members and sessions stay as they are, so nothing has to recover. */
         LEAVES_NO_TRACE,

@@ -126,7 +126,8 @@ public final class ArmedFault implements Moments.Listener {
                     Wakeups.raise();
                     removal.run();
                     endOfLooks.run();
-                    endOfCalls.run(); endOfSends.run();
+                    endOfCalls.run();
+                    endOfSends.run();
                     if (hit != null && !UninterruptibleWait.on(ended, ACTION_LIMIT)) {
                         throw new IllegalStateException(aim + " has not ended within " + DurationText.of(ACTION_LIMIT));
                     }

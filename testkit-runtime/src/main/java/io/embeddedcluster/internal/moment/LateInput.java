@@ -99,6 +99,7 @@ public final class LateInput {
 
     private static boolean isSend(Set<String> names, Moments moments) {
         return moments.members().stream()
-                .anyMatch(member -> names.stream().anyMatch(name -> member.traffic().role(name) == RequestRole.SENDS));
+                .anyMatch(member ->
+                        names.stream().anyMatch(name -> member.traffic().role(name) == RequestRole.SENDS));
     }
 }

@@ -50,8 +50,9 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
             throw new IllegalArgumentException("fault: " + fault
                     + " (expected: one that these servers and their engines have: " + armed.knownFaultTypes() + ")");
         }
-        boolean needsAgent =
-                StalledThread.needsAgent(aim) || LateInput.is(aim) || MomentNames.methodOf(moment).isPresent();
+        boolean needsAgent = StalledThread.needsAgent(aim)
+                || LateInput.is(aim)
+                || MomentNames.methodOf(moment).isPresent();
         Runnable endOfThreads = needsAgent && moments.callers().threads().isEmpty() ? threads.get() : () -> {};
         SeenMoments seen = new SeenMoments(aim);
         Runnable removal = moments.listen(seen);
@@ -61,7 +62,8 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
         Fault injected = armed.arm();
         chain.noteAtMoment(injected);
         chain.explain(injected, seen::explain, () -> {
-            removal.run(); endOfSends.run();
+            removal.run();
+            endOfSends.run();
             endOfThreads.run();
         });
         return injected;

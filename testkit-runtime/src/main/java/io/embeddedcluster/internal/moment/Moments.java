@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.moment;
 
-import java.util.stream.Stream;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.application.ApplicationEngine;
 import io.embeddedcluster.internal.application.HostedApplication;
@@ -33,6 +32,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Shows listeners each occurrence of a moment in one world, and knows when the application has last made progress. It costs nothing until the first
@@ -309,9 +309,10 @@ public final class Moments implements AutoCloseable {
         }
 
         private Optional<Verdict> ask(EdgeRequest request, FaultType.Side side) {
-            RequestRole role = traffic.isAdministration(request.api()) && callers.isForeignAdministrator(request.clientId())
-                    ? RequestRole.NONE
-                    : traffic.role(request.api());
+            RequestRole role =
+                    traffic.isAdministration(request.api()) && callers.isForeignAdministrator(request.clientId())
+                            ? RequestRole.NONE
+                            : traffic.role(request.api());
             if (request.isFromNode()) {
                 return Optional.empty();
             }

@@ -11,14 +11,20 @@ const RESULTS = {
   NOT_TRIED: { sign: '·', word: 'Not tried', tone: 'NOT_TRIED' },
   SPARED: { sign: '–', word: 'Spared', tone: 'SPARED' },
 };
+const TABLES = ['One fault', 'The second of two faults', 'One fault, and late input'];
 const MAX_CASES_IN_A_TITLE = 12;
+const MAX_LINES_OF_A_MOMENT = 3;
 
 /** The exploration to which the page belongs, or null. */
 let grid = null;
 
 async function readGrid() {
   grid = await unpack('grid');
-  grid.cases.forEach((each, index) => Object.assign(each, { anchor: `case-${index}`, last: each.faults.at(-1) }));
+  grid.cases.forEach((each, index) => {
+    // Late input hits no call, so its case stands at the moment of the other fault.
+    const isLate = each.faults.at(-1).fault === 'late-input';
+    Object.assign(each, { anchor: `case-${index}`, last: each.faults.at(isLate ? -2 : -1), table: TABLES[isLate ? 2 : each.faults.length - 1] });
+  });
 }
 
 function link(anchor, className, ...children) {
@@ -29,12 +35,11 @@ function link(anchor, className, ...children) {
 
 const rank = each => Object.keys(RESULTS).indexOf(each.category) * 2 + (each.isFind ? 0 : 1);
 const bySeriousness = cases => [...cases].sort((one, other) => rank(one) - rank(other));
-const cellOf = each => JSON.stringify([each.faults.length, each.last.moment, familyOf(each.last.fault).title]);
+const cellOf = each => JSON.stringify([each.table, each.last.moment, familyOf(each.last.fault).title]);
 const mark = (category, ...children) => element('span', `mark ${RESULTS[category].tone}`, RESULTS[category].sign, ...children);
 
 function showGrid() {
   const finds = grid.cases.filter(each => each.isFind);
-  const [singles, pairs] = [1, 2].map(count => grid.cases.filter(each => each.faults.length === count));
   const section = (title, items, content) => (items.length > 0 ? element('section', '', element('h2', '', title), content(items)) : '');
   const list = items => element('ul', 'list', ...items.map(item => element('li', '', ...item)));
   const noted = grid.cases.filter(each => each.notes.length > 0);
@@ -44,8 +49,7 @@ function showGrid() {
     element('header', '', element('h1', '', document.title), faint(grid.facts), link('without-faults', 'last', 'The run without faults')),
     element('div', `result ${finds.length > 0 ? 'BROKEN' : 'OK'}`, element('h2', '', grid.result), list(finds.map(find => [mark(find.category), ' ', link(find.anchor, '', element('b', '', harmOf(find.failure))), faint(` after ${find.name}`), ...factsOfFind(find.failure)]))),
     legend(),
-    section('One fault', singles, table),
-    section('The second of two faults', pairs, table),
+    ...TABLES.map(title => section(title, grid.cases.filter(each => each.table === title), table)),
     section('Remarks', grid.remarks.map(remark => [remark]), list),
     section('Why cases were not judged', unknown.map(([reason, same]) => [link(same[0].anchor, '', counted(same.length, 'case')), `: ${reason}`]), list),
     section('Notes', noted.map(each => [link(each.anchor, '', each.name), `: ${each.notes.join('; ')}`]), list),
@@ -68,11 +72,17 @@ function table(cases) {
   const families = FAMILIES.filter(family => all.has(family));
   const lines = [...groupBy(cases, each => each.last.moment)].map(([name, ofMoment]) => {
     const own = byFamily(ofMoment);
-    return element('tr', '', element('th', '', name), ...families.map(family => element('td', '', own.has(family) ? cell(own.get(family)) : '')));
+    return element('tr', '', headOfRow(name, ofMoment), ...families.map(family => element('td', '', own.has(family) ? cell(own.get(family)) : '')));
   });
   const faultsOf = family => [...new Set(all.get(family).map(each => each.last.fault))].sort(byName).join('\n');
   const head = element('tr', '', element('td', '', ''), ...families.map(family => Object.assign(element('th', '', family.title), { title: faultsOf(family) })));
   return element('table', 'grid', element('thead', '', head), element('tbody', '', ...lines));
+}
+
+/** Users know their own code best, so its lines stand before the name of the moment. */
+function headOfRow(moment, cases) {
+  const lines = [...new Set(cases.map(each => each.line))].filter(Boolean).slice(0, MAX_LINES_OF_A_MOMENT);
+  return lines.length === 0 ? element('th', '', moment) : element('th', '', ...lines.map(line => element('div', '', line)), faint(moment));
 }
 
 function cell(cases) {

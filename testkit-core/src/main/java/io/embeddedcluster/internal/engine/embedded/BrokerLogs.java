@@ -1,7 +1,6 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import io.embeddedcluster.internal.judge.check.LogContent;
 import io.embeddedcluster.internal.judge.check.ReplicaLog;
@@ -12,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads and empties the logs of replicas, for users and for checks. Threading: any thread but an event loop. */
+/** Reads the logs of replicas, for users and for checks. Threading: any thread but an event loop. */
 final class BrokerLogs {
 
     private final EmbeddedNodes running;
@@ -64,24 +63,6 @@ final class BrokerLogs {
     Optional<LogPart> wholeLeaderLog(int broker, TopicPartition partition) {
         return batches(
                 broker, partition, replica -> Optional.of(new Extent(replica.promisedEnd(), replica.logEndOffset())));
-    }
-
-    /** Deletes the committed records of the application's topics. Returns false if a leader does not answer or refuses. */
-    boolean deleteRecords(ClusterMetadata metadata) {
-        return metadata.topics().values().stream()
-                .filter(ClusterMetadata.Topic::isOfApplication)
-                .allMatch(topic -> topic.partitions().stream()
-                        .allMatch(partition -> partition.leader().stream()
-                                .anyMatch(leader ->
-                                        deleteRecords(leader, new TopicPartition(topic.name(), partition.number())))));
-    }
-
-    private boolean deleteRecords(int leader, TopicPartition partition) {
-        return running.broker(leader)
-                .ask(
-                        "delete the records of " + partition,
-                        program -> program.node().deleteRecords(partition))
-                .orElse(false);
     }
 
     private Optional<ReplicaLog> log(

@@ -23,6 +23,7 @@ import io.embeddedcluster.internal.engine.kafka.Ensemble;
 import io.embeddedcluster.internal.engine.kafka.Groups;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.engine.kafka.QuorumNodeControl;
+import io.embeddedcluster.internal.engine.kafka.RecordFaults;
 import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.Registry;
 import io.embeddedcluster.internal.engine.kafka.Topics;
@@ -255,8 +256,13 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public boolean deleteOldMessages() {
         return topics().metadata()
-                .filter(new BrokerLogs(running)::deleteRecords)
+                .filter(metadata -> new BrokerRecords(running, metadata).deleteAll())
                 .isPresent();
+    }
+
+    @Override
+    public Optional<RecordFaults> recordFaults() {
+        return topics().metadata().map(metadata -> new BrokerRecords(running, metadata));
     }
 
     @Override

@@ -147,6 +147,11 @@ public interface KafkaEngine extends Engine {
         return Optional.of(Map.of());
     }
 
+    /** {@return the faults that change records; empty on real brokers, and while no broker answers} */
+    default Optional<RecordFaults> recordFaults() {
+        return Optional.empty();
+    }
+
     /** {@return the consumer groups} */
     Groups groups();
 

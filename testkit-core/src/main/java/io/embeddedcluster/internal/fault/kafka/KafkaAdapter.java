@@ -8,7 +8,6 @@ import io.embeddedcluster.internal.catalog.MessageCounts;
 import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.EdgeRequest;
-import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
@@ -17,7 +16,6 @@ import io.embeddedcluster.internal.listener.AdvertisedAddresses;
 import io.embeddedcluster.internal.listener.AdvertisedConnection;
 import io.embeddedcluster.internal.listener.EnsembleAddresses;
 import io.embeddedcluster.world.RunningCluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,7 +116,7 @@ final class KafkaAdapter extends SystemAdapter {
             faultTypes.addAll(faults.ofCoordinators().all());
         }
         if (!nodes.brokers().isEmpty() && engine.hasHistory()) {
-            faultTypes.add(retention());
+            faultTypes.addAll(new RecordFaultTypes(engine).all());
         }
         if (can(EngineCapability.SESSION_FAULTS)) {
             faultTypes.addAll(
@@ -128,18 +126,6 @@ final class KafkaAdapter extends SystemAdapter {
             faultTypes.addAll(new RegistryFaultTypes(engine, faults.clients()).all());
         }
         return faultTypes;
-    }
-
-    /** The records are gone when the consumer asks again. Only our own brokers have this fault, because it deletes data. */
-    private FaultType retention() {
-        return FaultType.after(
-                        "lose-data",
-                        3,
-                        "the answer was lost, and retention deleted all records before the consumer asked again",
-                        FaultType.anyOf("FETCH"))
-                .decides(new Verdict.LateReset(Duration.ofSeconds(1)))
-                .with(FaultType.Trait.SPARES_INPUT, FaultType.Trait.LOSES_DATA)
-                .does(context -> context.reportTarget(engine.deleteOldMessages()));
     }
 
     @Override

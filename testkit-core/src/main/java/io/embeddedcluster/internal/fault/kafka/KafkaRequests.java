@@ -164,9 +164,14 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
             throw new IllegalArgumentException(
                     "partition: " + topic + " " + partition + " (expected: the name of a topic, and an index from 0)");
         }
-        String name = new TopicPartition(topic, partition).toString();
-        RequestPart wanted = new RequestPart(Set.of(Subject.PARTITION.named(name)));
-        return about(Subject.PARTITION, name, asked -> asked.has(wanted));
+        TopicPartition named = new TopicPartition(topic, partition);
+        RequestPart wanted = part(named);
+        return about(Subject.PARTITION, named.toString(), asked -> asked.has(wanted));
+    }
+
+    /** {@return the part of a request that is about one partition} */
+    static RequestPart part(TopicPartition partition) {
+        return new RequestPart(Set.of(Subject.PARTITION.named(partition.toString())));
     }
 
     private static void requireOneTopic(String topic) {

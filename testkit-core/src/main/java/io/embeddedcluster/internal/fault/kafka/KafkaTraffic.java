@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.fault.kafka;
 
-import java.util.stream.Stream;
 import io.embeddedcluster.internal.catalog.ClientCalls;
 import io.embeddedcluster.internal.catalog.ClientCalls.Call;
 import io.embeddedcluster.internal.catalog.ClientCalls.Kind;
@@ -10,24 +9,40 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The moments of the clients of brokers and quorum nodes. */
 public final class KafkaTraffic extends SystemTraffic {
-    private static final ClientCalls CLIENT_CALLS = new ClientCalls(Stream.concat(AdminRequests.calls(), Stream.of(
-                    Call.of("org.apache.kafka.clients.producer.KafkaProducer.send", "PRODUCE", "topic", "getClientId")
-                            .as(Kind.BATCHED),
-                    Call.of(
-                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",
-                                    "PRODUCE",
-                                    "topic")
-                            .as(Kind.RESULT),
-                    Call.of(
-                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onSendError",
-                                    "PRODUCE",
-                                    "topic")
-                            .as(Kind.RESULT),
-                    Call.of("org.apache.kafka.clients.consumer.KafkaConsumer.poll", "FETCH", "clientId", "getClientId"),
-                    Call.of("org.apache.kafka.clients.consumer.KafkaShareConsumer.poll", "SHARE_FETCH", "clientId"))).toList(),
+    private static final ClientCalls CLIENT_CALLS = new ClientCalls(
+            Stream.concat(
+                            AdminRequests.calls(),
+                            Stream.of(
+                                    Call.of(
+                                                    "org.apache.kafka.clients.producer.KafkaProducer.send",
+                                                    "PRODUCE",
+                                                    "topic",
+                                                    "getClientId")
+                                            .as(Kind.BATCHED),
+                                    Call.of(
+                                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onAcknowledgement",
+                                                    "PRODUCE",
+                                                    "topic")
+                                            .as(Kind.RESULT),
+                                    Call.of(
+                                                    "org.apache.kafka.clients.producer.internals.ProducerInterceptors.onSendError",
+                                                    "PRODUCE",
+                                                    "topic")
+                                            .as(Kind.RESULT),
+                                    Call.of(
+                                            "org.apache.kafka.clients.consumer.KafkaConsumer.poll",
+                                            "FETCH",
+                                            "clientId",
+                                            "getClientId"),
+                                    Call.of(
+                                            "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll",
+                                            "SHARE_FETCH",
+                                            "clientId")))
+                    .toList(),
             Set.of(
                     "org.apache.kafka.clients.consumer.internals.ConsumerInterceptors.onConsume",
                     "org.apache.kafka.clients.consumer.KafkaShareConsumer.poll"),
@@ -66,7 +81,9 @@ public final class KafkaTraffic extends SystemTraffic {
                                 ? RequestRole.CONFIRMS
                                 : ZNODE_READS.contains(api)
                                         ? RequestRole.READS
-                                        : RegistryRequests.role(api).or(() -> AdminRequests.role(api)).orElse(RequestRole.NONE);
+                                        : RegistryRequests.role(api)
+                                                .or(() -> AdminRequests.role(api))
+                                                .orElse(RequestRole.NONE);
         };
     }
 

@@ -7,7 +7,9 @@ import io.embeddedcluster.internal.kafka.log.AppendResult;
 import io.embeddedcluster.internal.kafka.log.ProducedBatch;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.record.RecordBatchBuilder;
 import io.embeddedcluster.internal.kafka.replica.LeaderReplica;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -63,6 +65,12 @@ public final class ReplicaAppender {
             host.journal().record("append-failed", "topicPartition=" + topicPartition + " " + e.getMessage());
             return ProduceResult.Refused.of(ErrorCode.KAFKA_STORAGE_ERROR);
         }
+    }
+
+    /** Appends one record with the present time, as a producer without idempotence would send it. */
+    public ProduceResult appendRecord(TopicPartition topicPartition, ByteBuffer key, ByteBuffer value) {
+        RecordBatchBuilder batch = new RecordBatchBuilder().add(host.clock().wallMillis(), key, value, List.of());
+        return append(topicPartition, ProducedBatch.ofClient(batch.build()), ACKS_ALL);
     }
 
     private ProduceResult append(HostedReplica hosted, LeaderReplica leader, ProducedBatch batch) {

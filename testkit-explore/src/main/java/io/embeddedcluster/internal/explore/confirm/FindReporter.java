@@ -80,7 +80,9 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
     private boolean needsAgent() {
         boolean needsAnswers = !search.baselines().calls().isEmpty()
                 && first.evidence().differences().stream().anyMatch(Difference.Decisive.class::isInstance);
-        return needsAnswers || begun.planned().lateInput().isPresent() || MomentNames.methodOf(begun.planned().moment()).isPresent();
+        return needsAnswers
+                || begun.planned().lateInput().isPresent()
+                || MomentNames.methodOf(begun.planned().moment()).isPresent();
     }
 
     /** A worker has the agent that stops a thread. */

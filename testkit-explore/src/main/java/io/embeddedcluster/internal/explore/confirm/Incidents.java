@@ -40,8 +40,12 @@ public final class Incidents {
             remark("The case " + planned.words() + " has no result, because a run has failed outside of the test method"
                     + outcome.inBrackets() + ".");
         }
-        return JudgedCase.of(outcome.hasBegun() ? Unjudged.UNKNOWN : Unjudged.NOT_TRIED, outcome.text())
-                .with(outcome.page());
+        return new JudgedCase(
+                outcome.hasBegun() ? Unjudged.UNKNOWN : Unjudged.NOT_TRIED,
+                outcome.text(),
+                List.of(),
+                "",
+                outcome.page());
     }
 
     void addFindOfWorker(Case planned, AssertionError report) {

@@ -117,7 +117,8 @@ public final class Suspect {
     /** A test can rely on the time of its sends, for example if the application groups its messages by time. */
     public Optional<JudgedCase> ifLateInputIsToBlame() {
         return planned.lateInput()
-                .filter(send -> !execute(Rehearsal.withLateInput(send.call(), report.delayOfInput(), search.baselines()))
+                .filter(send -> !execute(
+                                Rehearsal.withLateInput(send.call(), report.delayOfInput(), search.baselines()))
                         .hasPassed())
                 .map(_ -> endWithOtherCause(SetAside.ASSUMES_TIME, "its last message comes late"));
     }

@@ -34,6 +34,8 @@ enum Cure {
     PREPARE_AGAIN(
             "Create a group, load a script, or reset an offset whenever the server lacks it",
             "a-server-comes-back-empty"),
+    SET_ASIDE(
+            "Set an unreadable record aside, and go on with the next record", "an-unreadable-record-blocks-the-others"),
     SEND_AFTER_COMMIT("Send the message only after the commit, best from an outbox", "a-message-overtakes-its-commit"),
     REPORT_ERROR(
             "Throw an exception if a write has failed, or if its outcome is unknown", "a-call-gives-a-wrong-answer"),

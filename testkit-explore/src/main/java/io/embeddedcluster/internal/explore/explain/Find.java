@@ -52,7 +52,8 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
         List<String> facts = new ArrayList<>();
         facts.add(FindText.head(run.report().kind(), spelling.begin(FindText.withoutFullStop(harm.words()))));
         facts.add(Label.FAULT.before(
-                Words.capitalized(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "." + lateInput()));
+                Words.capitalized(failed.times().hits().map(Hit::story).collect(Collectors.joining(". Then "))) + "."
+                        + lateInput()));
         line.ifPresent(known -> facts.add(Label.LINE.before(known.sentence() + ".")));
         mechanism.text(spelling).map(Label.THEN::before).ifPresent(facts::add);
         warning.map(Label.LOG::before).ifPresent(facts::add);

@@ -27,6 +27,7 @@ record UndoneWork(Course course) {
     /** What the servers have done comes first, because the application can only react to it. */
     Optional<Mechanism> mechanism() {
         return Mechanism.first(List.of(
+                this::inputIsUnreadable,
                 this::serverLacksPreparation,
                 this::serverIsEmpty,
                 this::serverHasLostWrite,
@@ -40,6 +41,11 @@ record UndoneWork(Course course) {
                 this::markHasStoppedRepeat,
                 this::failedCallIsDropped,
                 this::confirmationHasComeFirst));
+    }
+
+    private Optional<Mechanism> inputIsUnreadable() {
+        return Optional.of(Mechanism.afterWay(course).curedBy(Cure.SET_ASIDE))
+                .filter(_ -> course.hasHit(hit -> hit.has(FaultType.Trait.ADDS_INPUT)));
     }
 
     private Optional<Mechanism> serverLacksPreparation() {

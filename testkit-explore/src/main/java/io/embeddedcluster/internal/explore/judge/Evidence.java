@@ -34,7 +34,7 @@ public record Evidence(
         /** One fault of a pair did not come. */
         ONLY_SOME_CAME,
         HAD_NO_TARGET,
-        /** A server has lost its data, the test has failed, and nothing shows that the application has stopped. */
+        /** A fault has deleted or added data, the test has failed, and nothing shows that the application has stopped or has lost other data. */
         LOST_ONLY_DATA,
 
         STILL_LASTED,

@@ -105,9 +105,7 @@ public final class FailedTest {
 
     private Evidence evidence(boolean hasHitInput) {
         return new Evidence(
-                lossOfData().isPresent() && decisive.isEmpty() && ending() != Ending.CRASHED
-                        ? Evidence.Faults.LOST_ONLY_DATA
-                        : Evidence.Faults.of(run),
+                isExplainedByChangedData() ? Evidence.Faults.LOST_ONLY_DATA : Evidence.Faults.of(run),
                 ending(),
                 thrown.symptom(),
                 hasHitInput || (thrown.isFromOwnCall() && ending() != Ending.CRASHED) || isOnlyRedeliveredToTest(),
@@ -116,6 +114,15 @@ public final class FailedTest {
                 !missingWork.isEmpty(),
                 findings().keySet().stream().map(FindingName::toString).toList(),
                 decisive.<List<Difference>>map(List::of).orElseGet(this::withoutDetour));
+    }
+
+    /** A test fails if it misses deleted data, or if it meets the work for an added message. */
+    private boolean isExplainedByChangedData() {
+        boolean addsInput = run.hits().stream().anyMatch(hit -> hit.has(FaultType.Trait.ADDS_INPUT));
+        boolean harmsOtherInput = askedDifferences.stream()
+                .anyMatch(each -> each.harm() == Difference.Harm.LOST || each.harm() == Difference.Harm.STUCK);
+        return ending() != Ending.CRASHED
+                && ((lossOfData().isPresent() && decisive.isEmpty()) || (addsInput && !harmsOtherInput));
     }
 
     /** A moved message does not excuse a failure if it has come back and has done harm. */

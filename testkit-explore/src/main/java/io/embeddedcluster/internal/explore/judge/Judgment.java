@@ -11,7 +11,7 @@ public enum Judgment implements Result {
     FLAKY(Doubt.OTHER_CAUSE),
     /** The fault reached the test's own call. */
     REACHED_THE_TEST(Doubt.HIT_TEST),
-    /** The test failed, and the lost data of the server can explain this. */
+    /** The test failed, and the data that the fault has deleted or added can explain this. */
     EXPECTED_LOSS(Doubt.HIT_TEST),
     /** The test failed, and no rule shows a bug. */
     NO_WITNESS(Doubt.NO_RULE),

@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.explore.plan;
 
-import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.Moments;
 import java.io.Serializable;
 import java.util.List;
@@ -66,7 +66,8 @@ public record Case(Position position, List<ArmedFault.Aim> aims, boolean isInSet
     public List<ArmedFault> prepareFaults(Moments moments) {
         Runnable allowEmptyChecks =
                 () -> moments.members().forEach(member -> member.active().allowEmptyChecks(true));
-        return withoutLateInput().stream().map(aim -> new ArmedFault(moments, aim).whenFired(allowEmptyChecks))
+        return withoutLateInput().stream()
+                .map(aim -> new ArmedFault(moments, aim).whenFired(allowEmptyChecks))
                 .toList();
     }
 

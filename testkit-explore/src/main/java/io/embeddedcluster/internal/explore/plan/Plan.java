@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.explore.plan;
 
-import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.plan.Case.Position;
@@ -9,6 +8,7 @@ import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Option;
 import io.embeddedcluster.internal.explore.record.Usual;
 import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.moment.ClientState;
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.LateRequest;
 import io.embeddedcluster.internal.moment.MomentNames;
 import java.util.ArrayList;
@@ -88,9 +88,11 @@ public record Plan(List<Case> cases, List<Case> further) {
         Plan whole = of(moments, baselines.momentsOfSetUp());
         List<Case> known = Stream.concat(whole.all(), spared(moments).stream()).toList();
         for (String name : except) {
-            // States of clients, early starts, late input and the end of the last step come only in some explorations of a test.
+            // States of clients, early starts, late input and the end of the last step come only in some explorations
+            // of a test.
             boolean isOptional = ClientState.anyHasInName(name)
-                    || FaultType.START.contains(name) || LateInput.hasInName(name)
+                    || FaultType.START.contains(name)
+                    || LateInput.hasInName(name)
                     || baselines.both().anyMatch(run -> run.counts().mentions(name));
             if (name.isBlank() || (!isOptional && known.stream().noneMatch(planned -> isNamed(planned, name)))) {
                 throw PlanException.toMend("except: \"" + name

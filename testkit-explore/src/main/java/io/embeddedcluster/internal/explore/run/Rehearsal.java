@@ -1,7 +1,5 @@
 package io.embeddedcluster.internal.explore.run;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.bridge.Trial;
 import io.embeddedcluster.internal.caller.RequestCallers;
 import io.embeddedcluster.internal.explore.plan.Baselines;
@@ -9,6 +7,7 @@ import io.embeddedcluster.internal.explore.run.hold.HeldTest;
 import io.embeddedcluster.internal.explore.run.hold.Hold;
 import io.embeddedcluster.internal.explore.run.hold.TestWaits;
 import io.embeddedcluster.internal.moment.ContextDeployments;
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.Progress;
 import io.embeddedcluster.internal.rest.Rest;
 import io.embeddedcluster.internal.world.JoinedWorld;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.parallel.Execution;
@@ -106,7 +106,11 @@ public final class Rehearsal extends RehearsalRun {
                 rest.sleep(delayOfInput);
             }
         });
-        return holding( world, () -> { endOfSends.run(); waits.close();
+        return holding(
+                world,
+                () -> {
+                    endOfSends.run();
+                    waits.close();
                     watchdog.close();
                     clock.close();
                     progress.close();

@@ -64,7 +64,8 @@ final class ReportDraft implements AutoCloseable {
                         .orElse(null),
                 notes,
                 test.time(),
-                test.longestHold(), test.delayOfInput(),
+                test.longestHold(),
+                test.delayOfInput(),
                 run.isInKeptContext(),
                 mayGetSecondFault ? later.secondFaults() : List.of());
     }

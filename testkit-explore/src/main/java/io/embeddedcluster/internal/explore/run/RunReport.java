@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.source.CallLine;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,8 @@ public record RunReport(
         @Nullable String warning,
         List<String> notes,
         Duration time,
-        Duration longestHold, Duration delayOfInput,
+        Duration longestHold,
+        Duration delayOfInput,
         boolean isInKeptContext,
         List<LaterMoments.SecondFault> secondFaults)
         implements Serializable {
@@ -47,6 +49,13 @@ public record RunReport(
     /** {@return whether the testkit has held the test after a fault} */
     public boolean wasHeld() {
         return !longestHold.isZero();
+    }
+
+    /** {@return the line of the application whose own call has met the last fault} */
+    public Optional<String> lineAtFault() {
+        return Optional.ofNullable(line)
+                .filter(known -> known.relation() == CallLine.Relation.AT_FAULT)
+                .map(CallLine::place);
     }
 
     /** {@return texts of which two failures share one if they show one bug} Different faults can lead one line of the application to the same harm. */

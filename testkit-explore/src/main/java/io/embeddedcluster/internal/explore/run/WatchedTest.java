@@ -42,7 +42,7 @@ final class WatchedTest implements AutoCloseable {
         moments = world.moments();
         held = run.purpose().hold(rest, run.baselines().hold(), Rest.usual(moments));
         input = new HeldInput(run.planned(), moments);
- thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
+        thread = new TestThread(world.members().get(0).engine(), this::mustEnd);
         waits = TestWaits.holding(
                 moments,
                 callers.code(),
@@ -88,7 +88,8 @@ final class WatchedTest implements AutoCloseable {
     /** The test method has ended. */
     @Override
     public void close() {
-        waits.close(); input.close();
+        waits.close();
+        input.close();
         calls.ifPresent(CallsToApplication::close);
         time = hasLongFault() ? run.elapsed() : run.elapsed().minus(held.uncounted());
         thread.close();

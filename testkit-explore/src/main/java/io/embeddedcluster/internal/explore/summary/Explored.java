@@ -171,6 +171,7 @@ public final class Explored {
                 row.aims().stream()
                         .map(aim -> new Grid.Fault(aim.moment(), aim.call(), aim.fault()))
                         .toList(),
+                row.line(),
                 row.result() == Unjudged.SPARED
                         ? row.result().name()
                         : row.result().category().name(),

@@ -23,6 +23,7 @@ public record Grid(String test, String facts, String result, List<String> remark
     /**
      * One case with its result.
      *
+     * @param line of the application whose call has met the last fault; empty if it is not known
      * @param category the name of the class of the result, or {@code SPARED} for a case that was left out on purpose
      * @param reason the result in words
      * @param isFind whether the case is the first that shows its bug
@@ -30,6 +31,7 @@ public record Grid(String test, String facts, String result, List<String> remark
     public record Case(
             String name,
             List<Fault> faults,
+            String line,
             String category,
             String reason,
             boolean isFind,

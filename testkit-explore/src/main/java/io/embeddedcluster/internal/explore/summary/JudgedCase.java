@@ -10,13 +10,20 @@ import java.util.List;
  * @param failure the first line of the failure, or empty; for a find that is only a warning, its whole report
  * @param notes differences from the runs without faults that the test has not noticed
  * @param signature equal for two finds of one bug; empty for other results
+ * @param line of the application whose call has met the last fault; empty if it is not known
  * @param picture of the run that has this result
  */
-public record JudgedCase(Result result, String failure, List<String> notes, String signature, Picture picture) {
+public record JudgedCase(
+        Result result, String failure, List<String> notes, String signature, String line, Picture picture) {
 
-    /** {@return the same end with another picture} */
-    public JudgedCase with(Picture other) {
-        return new JudgedCase(result, failure, notes, signature, other);
+    /** Makes an end whose line is not known yet. */
+    public JudgedCase(Result result, String failure, List<String> notes, String signature, Picture picture) {
+        this(result, failure, notes, signature, "", picture);
+    }
+
+    /** {@return the same end as a summary needs it: with its line, and without its picture} */
+    public JudgedCase forSummary(String knownLine) {
+        return new JudgedCase(result, failure, notes, signature, knownLine, Picture.NONE);
     }
 
     /** {@return an end without notes and without a picture} */

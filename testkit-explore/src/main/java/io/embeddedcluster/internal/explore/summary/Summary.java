@@ -66,7 +66,7 @@ public record Summary(
     /**
      * One case with its result.
      *
-     * @param failure as in {@link JudgedCase}, like the notes and the signature
+     * @param failure as in {@link JudgedCase}, like the notes, the signature and the line
      * @param triedAgo for a case that was not tried, how many explorations ago it was tried last; otherwise 0
      */
     public record Row(
@@ -76,6 +76,7 @@ public record Summary(
             String failure,
             List<String> notes,
             String signature,
+            String line,
             int triedAgo) {
 
         /** The console, the pages and the file for tools all get these texts from here. */
@@ -83,10 +84,11 @@ public record Summary(
             failure = Shown.text(failure);
             notes = notes.stream().map(Shown::line).toList();
             signature = Shown.text(signature);
+            line = Shown.line(line);
         }
 
         Row again() {
-            return new Row(name, aims, SetAside.sameAs(result), failure, notes, "", triedAgo);
+            return new Row(name, aims, SetAside.sameAs(result), failure, notes, "", line, triedAgo);
         }
 
         /** {@return the case as a user reads it} */

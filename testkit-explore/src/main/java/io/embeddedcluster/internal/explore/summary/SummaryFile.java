@@ -129,6 +129,9 @@ public final class SummaryFile {
         if (!row.signature().isEmpty()) {
             json.addProperty("signature", row.signature());
         }
+        if (!row.line().isEmpty()) {
+            json.addProperty("line", row.line());
+        }
         addTexts(json, "notes", row.notes());
         if (row.triedAgo() > 0) {
             json.addProperty("triedAgo", row.triedAgo());
@@ -204,6 +207,7 @@ public final class SummaryFile {
                 field(json, "failure").getAsString(),
                 texts(json, "notes"),
                 json.has("signature") ? field(json, "signature").getAsString() : "",
+                json.has("line") ? field(json, "line").getAsString() : "",
                 json.has("triedAgo") ? field(json, "triedAgo").getAsInt() : 0);
     }
 

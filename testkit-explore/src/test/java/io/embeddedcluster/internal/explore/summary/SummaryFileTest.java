@@ -124,7 +124,14 @@ class SummaryFileTest {
     @MethodSource("io.embeddedcluster.internal.explore.judge.Result#all")
     void eachResultComesBackAndHasANameThatTheFirstReadersKnow(Result result) throws IOException {
         Summary.Row row = new Summary.Row(
-                "case", List.of(new ArmedFault.Aim("SET", 1, "outage")), result, "", List.of("a note"), "line 7", 0);
+                "case",
+                List.of(new ArmedFault.Aim("SET", 1, "outage")),
+                result,
+                "",
+                List.of("a note"),
+                "line 7",
+                "Cart.add(Cart.java:9)",
+                0);
         Summary summary = new Summary(
                 "test", Shard.WHOLE, 3, Duration.ZERO, List.of(row), "", "", List.of(), List.of("kills"), true);
 

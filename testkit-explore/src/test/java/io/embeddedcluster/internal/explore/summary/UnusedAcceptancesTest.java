@@ -36,7 +36,7 @@ class UnusedAcceptancesTest {
     }
 
     private static Summary.Row row(String fault, Result result) {
-        return new Summary.Row(at(fault).name(), at(fault).aims(), result, "", List.of(), "", 0);
+        return new Summary.Row(at(fault).name(), at(fault).aims(), result, "", List.of(), "", "", 0);
     }
 
     private static AcceptedFinds ofProgram(String line) throws IOException {

@@ -17,7 +17,8 @@ public final class RedisTraffic extends SystemTraffic {
                     Call.of("io.lettuce.core.RedisChannelHandler.dispatch", "", "getType")
                             .withSubject("getArgs", "getFirstEncodedKey"),
                     Call.of("org.redisson.command.CommandAsyncService.async", "", "getName"),
-                    Call.of("redis.clients.jedis.Connection.sendCommand", "", "getCommand").as(ClientCalls.Kind.ON_OWN_SOCKET)),
+                    Call.of("redis.clients.jedis.Connection.sendCommand", "", "getCommand")
+                            .as(ClientCalls.Kind.ON_OWN_SOCKET)),
             Set.of(),
             Set.of(
                     "redis.clients.jedis.Jedis.blpop",

@@ -1,7 +1,5 @@
 package io.embeddedcluster.internal.explore.plan.agenda;
 
-import io.embeddedcluster.internal.moment.LateInput;
-import io.embeddedcluster.internal.moment.ArmedFault;
 import io.embeddedcluster.internal.explore.judge.Difference;
 import io.embeddedcluster.internal.explore.judge.Judgment;
 import io.embeddedcluster.internal.explore.judge.Result;
@@ -9,6 +7,8 @@ import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Plan;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.run.RunReport;
+import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -203,8 +203,10 @@ public final class Agenda {
             begun.remove(tried.withoutCall());
         }
         run.ifPresent(runReport -> {
-            Stream<String> errorPaths =
-                    runReport.secondFaults().stream().map(LaterMoments.SecondFault::aim).filter(aim -> !LateInput.is(aim)).map(ArmedFault.Aim::moment);
+            Stream<String> errorPaths = runReport.secondFaults().stream()
+                    .map(LaterMoments.SecondFault::aim)
+                    .filter(aim -> !LateInput.is(aim))
+                    .map(ArmedFault.Aim::moment);
             boolean hasNews =
                     seen.addAll(Stream.of(Stream.of(runReport.signature()), runReport.notes().stream(), errorPaths)
                             .flatMap(some -> some)
@@ -231,7 +233,8 @@ public final class Agenda {
         }
         boolean isNew = learned.size() < MOST_LEARNED
                 && learned.add(
-                        pair.moment().equals(second.aim().moment()) || pair.lateInput().isPresent()
+                        pair.moment().equals(second.aim().moment())
+                                        || pair.lateInput().isPresent()
                                 ? pair.withoutCall()
                                 : second.aim().fault() + " " + second.aim().moment());
         if ((isNew || earlier.wasSuspicious(pair)) && names.add(pair.name())) {

@@ -95,6 +95,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
                         "",
                         List.of(),
                         "",
+                        "",
                         SUSPICIOUS.contains(row.result()) ? 0 : triedAgo(row.name())))
                 .toList();
     }
@@ -108,6 +109,7 @@ public record EarlierResults(Map<String, Summary.Row> rows, Optional<String> dam
                 ended.failure(),
                 ended.notes(),
                 ended.signature(),
+                ended.line(),
                 ended.result() == Unjudged.NOT_TRIED ? triedAgo(planned.name()) : 0);
     }
 

@@ -30,7 +30,9 @@ public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean
 
     /** {@return whether the search may add this case with a second fault} */
     public boolean wantsPair(Case pair, LaterMoments.SecondFault second) {
-        return timing.allows(second) && ((second.isPromising() && pair.lateInput().isEmpty()) || !spec.endsWithPlan()) && isWanted(pair);
+        return timing.allows(second)
+                && ((second.isPromising() && pair.lateInput().isEmpty()) || !spec.endsWithPlan())
+                && isWanted(pair);
     }
 
     /** {@return the wanted part of {@link Plan#spared}} */

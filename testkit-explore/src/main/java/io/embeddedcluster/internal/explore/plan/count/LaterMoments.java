@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.explore.plan.count;
 
-import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.edge.Verdict;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.LateInput;
 import io.embeddedcluster.internal.moment.Moments;
 import io.embeddedcluster.internal.moment.Occurrence;
 import java.io.Serializable;
@@ -61,7 +61,8 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
         this.moments = moments;
         this.aim = aim;
         this.first = first;
-        this.isUsual = isUsual; input = new EarlyInput(first);
+        this.isUsual = isUsual;
+        input = new EarlyInput(first);
     }
 
     /**
@@ -72,14 +73,16 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
     public static LaterMoments begin(
             Moments moments, ArmedFault.Aim aim, ArmedFault first, BiPredicate<String, Occurrence> isUsual) {
         LaterMoments listener = new LaterMoments(moments, aim, first, isUsual);
-        List<Runnable> removals = List.of(moments.listen(listener), LateInput.beforeEachSend(moments, listener.input::noteSend));
+        List<Runnable> removals =
+                List.of(moments.listen(listener), LateInput.beforeEachSend(moments, listener.input::noteSend));
         listener.removal = () -> removals.forEach(Runnable::run);
         return listener;
     }
 
     @Override
     public synchronized Optional<Verdict> at(Occurrence occurrence) {
-        input.note(occurrence); if (occurrence.isOf(aim.moment())) {
+        input.note(occurrence);
+        if (occurrence.isOf(aim.moment())) {
             noteRepetition(occurrence);
         }
         if (counts.size() < MOST_NAMES
@@ -152,7 +155,8 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
             places.putAll(rereads);
             usual = Set.copyOf(rereads.keySet());
             kill.ifPresent(faults::add);
-            again.ifPresent(faults::add); input.lateInput().ifPresent(faults::add);
+            again.ifPresent(faults::add);
+            input.lateInput().ifPresent(faults::add);
         }
         if (!places.isEmpty()) {
             Function<Occurrence, List<MomentCounts.Option>> options = MomentCounts.Option.at(moments);
@@ -160,6 +164,7 @@ public final class LaterMoments implements Moments.Listener, AutoCloseable {
                     .filter(option -> option.side() == place.side()
                             && (!usual.contains(place) || option.traits().contains(FaultType.Trait.SUITS_COLD_CACHE))
                             && !option.needsRealTime()
+                            && !option.addsInput()
                             // Only the runs without faults show which threads can stand still.
                             && !option.traits().contains(FaultType.Trait.STALLS_THREAD)
                             && (call.occurrence().isWork() || !option.lastsLong()))

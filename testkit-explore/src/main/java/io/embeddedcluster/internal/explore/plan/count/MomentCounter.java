@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -227,10 +228,16 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                 && (hasInstances || !readers.haveClientOf(first))
                 && !startsOfTest.contains(first.wideName())
                 && (first.isWork() || !sendersOfInput.contains(first.request().clientId()));
+        // Beside instances, the sends of the test are moments only for a fault that adds input.
+        BiPredicate<MomentCounts.Option, Occurrence> suits = (fault, first) -> fault.addsInput()
+                ? own.haveAsInput(first.seen())
+                : isOfApplication.test(first) || !own.haveAsInput(first.seen());
+        Predicate<Occurrence> isPlanned = isOfApplication.or(first -> own.haveAsInput(first.seen())
+                && options.apply(first).stream().anyMatch(MomentCounts.Option::addsInput));
         BiFunction<String, MomentTally, MomentCounts.Moment> moment = (name, tally) -> tally.moment(
                 name,
                 options.apply(tally.first()).stream()
-                        .filter(fault -> stalls.allow(fault, tally.first(), name))
+                        .filter(fault -> stalls.allow(fault, tally.first(), name) && suits.test(fault, tally.first()))
                         .toList(),
                 own,
                 tally.mostCalls() > 2 ? successors.unusualCalls(name) : Set.of(),
@@ -243,7 +250,7 @@ public final class MomentCounter implements Moments.Listener, AutoCloseable {
                             moment.apply(name, tally),
                             MethodsOfMoment.of(name, tally, moment),
                             tally.first(),
-                            isOfApplication.test(tally.first()))));
+                            isPlanned.test(tally.first()))));
             return counts;
         };
         Map<String, Map<String, MomentCounts.Count>> withNumbers = new HashMap<>();

@@ -62,6 +62,11 @@ public record MomentCounts(
             return traits.contains(FaultType.Trait.LASTS_LONG);
         }
 
+        /** {@return whether the fault comes only where the test sends its input} */
+        boolean addsInput() {
+            return traits.contains(FaultType.Trait.ADDS_INPUT);
+        }
+
         /** {@return whether only a plan in real time has the fault} */
         public boolean needsRealTime() {
             return traits.contains(FaultType.Trait.ONLY_IN_REAL_TIME);

@@ -38,7 +38,8 @@ public final class ClientHooks {
     public static List<Hook> of(ClientCalls clients) {
         return Stream.of(
                         Stream.of(Hook.in(SOCKET_WRITE, CALLER), Hook.in(SOCKET_READ, STALL)),
-                        clients.calls().stream().map(call -> Hook.in(call.method(), lossWithout(call))), clients.calls().stream().flatMap(call -> getters(call, clients)),
+                        clients.calls().stream().map(call -> Hook.in(call.method(), lossWithout(call))),
+                        clients.calls().stream().flatMap(call -> getters(call, clients)),
                         clients.receipts().stream().map(method -> Hook.in(method, RECEIPT)),
                         clients.polls().stream().map(method -> Hook.in(method, POLL)))
                 .flatMap(some -> some)
@@ -59,7 +60,8 @@ public final class ClientHooks {
                 .stream()
                 .map(spellings -> new Hook(
                         hook.type(),
-                        hook.part() + " with the getter " + spellings.get(0), hook.loss(),
+                        hook.part() + " with the getter " + spellings.get(0),
+                        hook.loss(),
                         type -> readableTypes(type, clients).anyMatch(each -> hasGetter(each, spellings))));
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run.way;
 
+import io.embeddedcluster.internal.explore.plan.Baseline;
 import io.embeddedcluster.internal.explore.plan.Baselines;
 import io.embeddedcluster.internal.explore.plan.PlanException;
 import io.embeddedcluster.internal.explore.plan.Timing;
@@ -86,8 +87,7 @@ public final class Calibration {
     }
 
     private Optional<Calibrated> inFastestWorkers(Workers workers) {
-        return inWorkers(workers, workers.maySkipTime() ? Timing.SKIPPED : Timing.REAL)
-                .flatMap(found -> unlessClocksDiffer(workers, found));
+        return inWorkers(workers, workers.maySkipTime() ? Timing.SKIPPED : Timing.REAL);
     }
 
     /** The JVM of the test shows a failure best, so it comes first. But it can fail only because it meets the files of an earlier run. */
@@ -106,15 +106,16 @@ public final class Calibration {
         return alone(jvms.own(), run);
     }
 
-    /** The clock of a server in another process does not jump. */
-    private Optional<Calibrated> unlessClocksDiffer(Workers workers, Calibrated found) {
-        String against = found.baselines().second().againstSkippedTime();
-        if (against.isEmpty() || !workers.maySkipTime()) {
-            return Optional.of(found);
-        }
-        workers.discard();
-        reason = against;
-        return Optional.empty();
+    /** The clock of a server in another process does not jump. The first run that shows such a server ends the way. */
+    private boolean meetsOtherClock(Workers workers, Timing timing, Outcome run) {
+        Optional<String> against = run.baseline()
+                .map(Baseline::againstSkippedTime)
+                .filter(text -> timing == Timing.SKIPPED && !text.isEmpty());
+        against.ifPresent(text -> {
+            workers.discard();
+            reason = text;
+        });
+        return against.isPresent();
     }
 
     private Optional<Calibrated> inWorkers(Workers workers, Timing timing) {
@@ -122,6 +123,9 @@ public final class Calibration {
         progress.accept(widest.words());
         Runner runner = widest.runner();
         Attempt attempt = new Attempt(widest, alone(runner, BaselineRun.probe("")), () -> BaselineRun.probe(title));
+        if (meetsOtherClock(workers, timing, attempt.first)) {
+            return Optional.empty();
+        }
         if (attempt.failsAsPair(workers.isCountGiven())) {
             // The pair can have left a port or a file in each of its workers.
             workers.discard();
@@ -133,7 +137,7 @@ public final class Calibration {
             reason = "the test fails " + (timing == Timing.SKIPPED ? timing.words() : "in a worker")
                     + attempt.second().inBrackets();
         }
-        return found;
+        return found.filter(way -> !meetsOtherClock(workers, timing, way.second()));
     }
 
     /** A test can fail only because it meets what its first run has left in the JVM. */

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.internal.explore.judge.Evidence;
 import io.embeddedcluster.internal.explore.judge.FindKind;
 import io.embeddedcluster.internal.explore.judge.Judgment;
+import io.embeddedcluster.internal.explore.judge.SetAside;
 import io.embeddedcluster.internal.explore.plan.Case;
 import io.embeddedcluster.internal.explore.plan.Plan;
 import io.embeddedcluster.internal.explore.plan.count.LaterMoments;
 import io.embeddedcluster.internal.explore.run.RunReport;
 import io.embeddedcluster.internal.moment.ArmedFault;
+import io.embeddedcluster.internal.moment.LateInput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AgendaTest {
+
+    private static final LaterMoments.SecondFault LATE_INPUT =
+            new LaterMoments.SecondFault(LateInput.before(3), true, true);
 
     private static Case single(String fault, int key) {
         return new Case(Case.Position.MIDDLE, List.of(new ArmedFault.Aim("SET of key " + key, 1, fault)));
@@ -41,7 +46,9 @@ class AgendaTest {
                 null,
                 List.of(note),
                 Duration.ZERO,
-                Duration.ZERO, Duration.ZERO, false,
+                Duration.ZERO,
+                Duration.ZERO,
+                false,
                 List.of(seconds)));
     }
 
@@ -128,6 +135,31 @@ class AgendaTest {
 
         assertThat(agenda.take().name()).isEqualTo("nack at the middle SET of key 1, then outage at a later DEL");
         assertThat(agenda.take()).isEqualTo(single("nack", 3));
+        assertThat(agenda.isEmpty()).isTrue();
+    }
+
+    @Test
+    void eachPassedFaultComesOnceMoreWithLateInput() {
+        Agenda agenda = agenda(List.of(single("nack", 1), single("nack", 2)), List.of(single("nack", 3)));
+
+        agenda.learn(agenda.take(), Judgment.PASSED, run("", LATE_INPUT));
+        agenda.learn(agenda.take(), Judgment.PASSED, run("", LATE_INPUT));
+
+        assertThat(Stream.generate(agenda::take).limit(3))
+                .containsExactly(
+                        single("nack", 1).then(LATE_INPUT.aim()),
+                        single("nack", 2).then(LATE_INPUT.aim()),
+                        single("nack", 3));
+    }
+
+    @Test
+    void testThatFailsWithLateInputAloneGetsNoFurtherLateInput() {
+        Agenda agenda = agenda(List.of(single("nack", 1), single("nack", 2)), List.of());
+        agenda.learn(agenda.take(), Judgment.PASSED, run("", LATE_INPUT));
+        agenda.learn(agenda.take(), Judgment.PASSED, run("", LATE_INPUT));
+
+        agenda.learn(agenda.take(), SetAside.ASSUMES_TIME, run(""));
+
         assertThat(agenda.isEmpty()).isTrue();
     }
 

@@ -83,6 +83,7 @@ class CalibrationTest {
         passed = Outcomes.passedWithoutFaults("a broker has its own clock");
 
         assertThat(withWorkers().way().timing()).isEqualTo(Timing.REAL);
+        assertThat(events).containsExactly(SKIPPED, OWN, REAL, REAL, REAL);
     }
 
     @Test

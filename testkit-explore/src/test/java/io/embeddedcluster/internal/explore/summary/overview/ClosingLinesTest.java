@@ -26,6 +26,7 @@ class ClosingLinesTest {
                         "LOST  Key cart lacks a coat. | CartTest.java:7 too few",
                         List.of(),
                         "",
+                        "",
                         0))
                 .toList();
         return new Summary(test, Shard.WHOLE, 1, Duration.ofSeconds(2), rows, obstacle, "", List.of(), List.of(), true);

@@ -1,0 +1,69 @@
+package io.embeddedcluster.internal.fault.kafka;
+
+import io.embeddedcluster.internal.catalog.FaultContext;
+import io.embeddedcluster.internal.catalog.FaultType;
+import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.RecordFaults;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The faults that change the records of a topic. Only our own brokers have them, because they change data. */
+record RecordFaultTypes(KafkaEngine engine) {
+
+    /** It is no UTF-8, no Protobuf, and no number of a usual length. It lacks the first byte that the serializers of a schema registry write. */
+    private static final String UNREADABLE = "\u00ffunreadable";
+
+    /** Retention deletes the records in this time, before the consumer asks again. */
+    private static final Duration UNTIL_RESET = Duration.ofSeconds(1);
+
+    List<FaultType> all() {
+        return List.of(
+                FaultType.after(
+                                "lose-data",
+                                3,
+                                "the answer was lost, and retention deleted the oldest records before the consumer asked again",
+                                FaultType.anyOf("FETCH"))
+                        .decides(new Verdict.LateReset(UNTIL_RESET))
+                        .with(FaultType.Trait.SPARES_INPUT, FaultType.Trait.LOSES_DATA)
+                        .does(context -> change(
+                                context,
+                                records ->
+                                        records.deleteOldest(context.request().named("topic")))),
+                FaultType.before(
+                                "unreadable-record",
+                                3,
+                                "a record arrived that no deserializer can read",
+                                FaultType.anyOf("PRODUCE"))
+                        .with(
+                                FaultType.Trait.ADDS_INPUT,
+                                FaultType.Trait.LEAVES_NO_TRACE,
+                                FaultType.Trait.NEEDS_NO_RECONNECT,
+                                FaultType.Trait.SUITS_FIRST_CALL)
+                        .does(context -> change(context, records -> appendUnreadable(context, records))));
+    }
+
+    private void change(FaultContext context, Predicate<RecordFaults> change) {
+        context.reportTarget(engine.recordFaults().filter(change).isPresent());
+    }
+
+    /** A consumer can spend all its retries on each such record, so each topic of the request gets only one. */
+    private boolean appendUnreadable(FaultContext context, RecordFaults records) {
+        return context.request().named("topic").stream()
+                .flatMap(topic -> partitionsOf(topic, context).limit(1))
+                .map(partition -> records.append(partition, UNREADABLE.getBytes(StandardCharsets.ISO_8859_1)))
+                .reduce(false, Boolean::logicalOr);
+    }
+
+    private Stream<TopicPartition> partitionsOf(String topic, FaultContext context) {
+        return engine.topics().metadata().stream()
+                .flatMap(metadata -> Stream.ofNullable(metadata.topics().get(topic)))
+                .flatMap(known -> known.partitions().stream())
+                .map(partition -> new TopicPartition(topic, partition.number()))
+                .filter(partition -> context.request().has(KafkaRequests.part(partition)));
+    }
+}
