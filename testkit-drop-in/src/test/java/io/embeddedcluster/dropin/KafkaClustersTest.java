@@ -9,13 +9,16 @@ import static org.awaitility.Awaitility.await;
 import io.embeddedcluster.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +117,64 @@ class KafkaClustersTest {
             assertThat(cluster.records("orders")).hasSize(2);
             assertThatThrownBy(member(network, 8).withEnv("KAFKA_BROKER_RACK", "north")::start)
                     .hasStackTraceContaining("ignore=broker.rack");
+        }
+    }
+
+    @Test
+    void threeContainersAreThreeVotersInTheirRacks() throws Exception {
+        try (Network network = Network.newNetwork();
+                KafkaContainer a = member(network, 0).withEnv("KAFKA_BROKER_RACK", "north");
+                KafkaContainer b = member(network, 1).withEnv("KAFKA_BROKER_RACK", "south");
+                KafkaContainer c = member(network, 7).withEnv("KAFKA_BROKER_RACK", "west")) {
+            Stream.of(a, b, c).forEach(KafkaContainer::start);
+            Cluster cluster = DropIn.clusterOf(a);
+            assertThat(cluster.zone("west").nodes()).contains(cluster.broker(7));
+
+            c.stop();
+            createTopic(a, "with-two-voters", Duration.ofSeconds(60));
+            b.stop();
+            assertThatThrownBy(() -> createTopic(a, "with-one-voter", Duration.ofSeconds(1)))
+                    .hasCauseInstanceOf(RetriableException.class);
+
+            b.start();
+            createTopic(a, "with-two-voters-again", Duration.ofSeconds(60));
+        }
+    }
+
+    private static void createTopic(KafkaContainer kafka, String name, Duration limit) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.getBootstrapServers()))) {
+            admin.createTopics(
+                            List.of(new NewTopic(name, Map.of(0, List.of(0)))),
+                            new CreateTopicsOptions().timeoutMs((int) limit.toMillis()))
+                    .all()
+                    .get();
+        }
+    }
+
+    @Test
+    void oneContainerAsksForThreeBrokersAndSurvivesTheLossOfItsLeader() throws Exception {
+        try (KafkaContainer kafka = kafka().withEnv("EMBEDDEDCLUSTER_BROKERS", "3");
+                KafkaContainer plain = kafka()) {
+            kafka.start();
+            plain.start();
+            Cluster cluster = DropIn.clusterOf(kafka);
+
+            Orders.sendAround(
+                    kafka.getBootstrapServers(),
+                    () -> cluster.leaderOf("orders", 0).kill());
+
+            assertThat(cluster.records("orders")).hasSize(2);
+            assertThat(DropIn.<Cluster>clusterOf(plain).brokers()).hasSize(1);
+        }
+    }
+
+    @Test
+    void numberOfBrokersMustBePossible() {
+        assertThatThrownBy(kafka().withEnv("EMBEDDEDCLUSTER_BROKERS", "three")::start)
+                .hasStackTraceContaining("(expected: a whole number)");
+        try (Network network = Network.newNetwork()) {
+            assertThatThrownBy(kafka().withNetwork(network).withEnv("EMBEDDEDCLUSTER_BROKERS", "3")::start)
+                    .hasStackTraceContaining("3 in a Network (expected: 1, and one container for each broker)");
         }
     }
 

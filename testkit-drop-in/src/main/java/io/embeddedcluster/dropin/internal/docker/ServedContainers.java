@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import io.embeddedcluster.dropin.internal.command.Output;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.dropin.internal.served.Settings;
 import io.embeddedcluster.internal.config.WrongInputException;
 import java.io.UncheckedIOException;
 import java.util.Deque;
@@ -153,8 +154,13 @@ final class ServedContainers {
         return container.flatMap(created -> move(created, IN_NETWORK)).orElseGet(() -> docker.changeNetwork(call));
     }
 
-    /** {@return the failure of Docker; empty if Docker has the container now} */
+    /** {@return the failure; empty if Docker has the container now} */
     private Optional<Response> move(ServedContainer container, String reason) {
+        if (container.identity().spec().variables().containsKey(Settings.BROKERS_OF_CONTAINER)) {
+            return Optional.of(
+                    Answer.failure("the container of " + container.image() + " has " + Settings.BROKERS_OF_CONTAINER
+                            + ", which Docker would ignore. It needs Docker, because " + reason));
+        }
         List<Call> calls = creations.getOrDefault(container.id(), List.of());
         Served.announce(forget(container).image() + " goes to Docker, because " + reason);
         return real.orElseThrow().adopt(container.id(), calls);

@@ -8,6 +8,7 @@ import io.embeddedcluster.dropin.internal.served.AdvertisedPorts;
 import io.embeddedcluster.dropin.internal.served.KafkaSetup;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
+import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.internal.engine.embedded.EmbeddedEngine;
 import io.embeddedcluster.internal.fault.ClusterParts;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** One cluster, with the containers that are its brokers. Containers belong together if they name the same quorum. Threading: any thread. */
@@ -26,12 +28,15 @@ final class KafkaGroup {
     /** Its lock guards the coming and going of all members, because tests start the containers of a cluster side by side. */
     private static final Map<String, KafkaGroup> BY_QUORUM = new HashMap<>();
 
+    private static final String RACK = "broker.rack";
+
     final Cluster cluster;
     final AdvertisedPorts advertised;
     private final KafkaSecurity first;
     private final Map<String, Map<Integer, Integer>> proxies = new ConcurrentHashMap<>();
     private final Map<Integer, Surroundings> members = new ConcurrentHashMap<>();
 
+    private final Map<Integer, String> racks = new ConcurrentHashMap<>();
     private Optional<Map<String, String>> registryConfig = Optional.empty();
 
     private KafkaGroup(Cluster cluster, KafkaSecurity first) {
@@ -57,11 +62,15 @@ final class KafkaGroup {
                 throw new WrongInputException(
                         "the node id " + id + " in several containers (expected: another id for each broker)");
             } else { // An exploration starts a further cluster for the same container.
+                if (ensemble.isEmpty()) {
+                    builder.quorum(Math.max(1, voterIds(given.setup()).size()));
+                }
                 group = new KafkaGroup(
                         builder.brokerConfig(BrokerConfigs.WILL_GROW, "true").start(), given);
                 BY_QUORUM.putIfAbsent(quorum.get(), group);
             }
             group.members.put(id, container);
+            group.racks.put(id, given.setup().configs().getOrDefault(RACK, ""));
             return group;
         }
     }
@@ -91,8 +100,41 @@ final class KafkaGroup {
                 .filter(any -> container.hasNetwork() && !voters.matches("|(\\d+@)?(localhost|127\\.0\\.0\\.1):\\d+"));
     }
 
+    /** {@return the node ids of the KRaft voters} Each voter has one quorum node, in this order. */
+    private static List<Integer> voterIds(KafkaSetup setup) {
+        return Pattern.compile("(\\d{1,9})@")
+                .matcher(setup.configs().getOrDefault("controller.quorum.voters", ""))
+                .results()
+                .map(voter -> Integer.valueOf(voter.group(1)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** {@return the nodes of one container: its quorum node if it is one of several voters, and then its broker} */
+    Stream<ClusterNode> nodesOf(int id) {
+        return Stream.concat(voter(id).stream(), Stream.of(cluster.broker(id)));
+    }
+
+    private Optional<ClusterNode> voter(int id) {
+        List<Integer> voters = voterIds(first.setup());
+        return Optional.of(voters.indexOf(id))
+                .filter(index -> index >= 0 && voters.size() > 1)
+                .map(index -> cluster.quorumNode(index + 1));
+    }
+
+    /** Starts the nodes of a stopped container. Without a majority of the voters, the broker registers only when further containers have started. */
+    void start(int id) {
+        nodesOf(id).filter(node -> !node.isRunning()).forEach(ClusterNode::start);
+        if (voter(id).isEmpty()
+                || 2 * cluster.quorum().stream().filter(ClusterNode::isRunning).count()
+                        > cluster.quorum().size()) {
+            cluster.await().registered(cluster.broker(id));
+        }
+    }
+
     private void add(int id, KafkaSecurity given) {
-        requireAlike(given);
+        requireAlike(id, given);
         if (cluster.brokers().stream().anyMatch(broker -> broker.id() == id)) {
             // This container replaces a removed container, whose data is gone.
             Broker broker = cluster.broker(id);
@@ -100,16 +142,20 @@ final class KafkaGroup {
                 broker.kill();
             }
             broker.wipe();
-            broker.start();
-            cluster.await().registered(broker);
+            start(id);
         } else {
             ((EmbeddedEngine) ClusterParts.of(cluster).engine()).chooseNextBrokerId(id);
-            cluster.addBroker();
+            String rack = given.setup().configs().get(RACK);
+            cluster.addBroker(rack == null ? Map.of() : Map.of(RACK, rack));
         }
     }
 
-    private void requireAlike(KafkaSecurity given) {
+    /** Each broker can have its own rack, which it keeps. */
+    private void requireAlike(int id, KafkaSecurity given) {
         Map<String, String> ofFirst = first.setup().activeConfigs();
+        ofFirst.computeIfPresent(
+                RACK,
+                (_, rack) -> racks.getOrDefault(id, given.setup().configs().getOrDefault(RACK, rack)));
         Map<String, String> own = given.setup().activeConfigs();
         List<String> different = Stream.concat(ofFirst.keySet().stream(), own.keySet().stream())
                 .distinct()
@@ -172,8 +218,8 @@ final class KafkaGroup {
             if (members.isEmpty()) {
                 BY_QUORUM.values().remove(this);
                 Served.close(cluster);
-            } else if (cluster.broker(id).isRunning()) {
-                cluster.broker(id).kill();
+            } else {
+                nodesOf(id).filter(ClusterNode::isRunning).forEach(ClusterNode::kill);
             }
         }
     }

@@ -53,6 +53,7 @@ final class KafkaServers implements Servers {
 
     static Servers start(Recipe recipe) {
         String release = KafkaRecipe.release(recipe.image());
+        int count = brokerCount(recipe);
         KafkaSecurity security = KafkaSecurity.of(recipe);
         KafkaSetup setup = security.setup();
         recipe.tolerate(setup.passiveNames());
@@ -64,8 +65,6 @@ final class KafkaServers implements Servers {
             recipe.preferDocker("a controller");
             return new EmptyServers("an empty container, because the brokers have a quorum of their own", kafkaLog(id));
         }
-        // A proxy in the network can stand for only one broker.
-        int count = recipe.surroundings().hasNetwork() ? 1 : Settings.brokersForOne();
         ClusterBuilder builder = setup.builder(1, count).kafkaVersion(release).firstBrokerId(id);
         KafkaServers servers = new KafkaServers(
                 recipe,
@@ -90,6 +89,20 @@ final class KafkaServers implements Servers {
             servers.close();
             throw failure;
         }
+    }
+
+    /** A proxy in the network can stand for only one broker. */
+    private static int brokerCount(Recipe recipe) {
+        boolean hasNetwork = recipe.surroundings().hasNetwork();
+        Optional<Integer> wanted = recipe.takeVariable(Settings.BROKERS_OF_CONTAINER)
+                .map(value -> WrongInputException.number(Settings.BROKERS_OF_CONTAINER, value));
+        if (wanted.filter(count -> count < 1 || (hasNetwork && count > 1)).isPresent()) {
+            throw new WrongInputException(Settings.BROKERS_OF_CONTAINER + ": " + wanted.get()
+                    + (hasNetwork
+                            ? " in a Network (expected: 1, and one container for each broker)"
+                            : " (expected: at least 1)"));
+        }
+        return wanted.orElseGet(() -> hasNetwork ? 1 : Settings.brokersForOne());
     }
 
     void startRegistry(Map<String, String> config) {
@@ -186,8 +199,8 @@ final class KafkaServers implements Servers {
     public List<NodeControl> nodes() {
         return Servers.super.nodes().stream()
                 .filter(node -> recipe.image().is(REDPANDA) || !RegistryServers.isRegistry(node))
-                .filter(node ->
-                        !group.isOpen() || node.name().equals(cluster.broker(id).name()))
+                .filter(node -> !group.isOpen()
+                        || group.nodesOf(id).anyMatch(own -> own.name().equals(node.name())))
                 .toList();
     }
 
@@ -205,9 +218,8 @@ final class KafkaServers implements Servers {
     public void restart() {
         if (!group.isOpen() || cluster.brokers().size() == 1) {
             Servers.super.restart();
-        } else if (!cluster.broker(id).isRunning()) {
-            cluster.broker(id).start();
-            cluster.await().registered(cluster.broker(id));
+        } else {
+            group.start(id);
         }
     }
 

@@ -4,7 +4,9 @@ import io.embeddedcluster.dropin.internal.docker.ContainerFields;
 import io.embeddedcluster.dropin.internal.docker.SkipWithoutDocker;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.dropin.internal.spring.GlobalBroker;
 import io.embeddedcluster.dropin.internal.spring.PlainEmbeddedKafka;
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.junit.ClusterDeclaration;
 import io.embeddedcluster.internal.junit.ParallelTests;
@@ -63,6 +65,18 @@ public final class DropInExtension
             ParallelTests.mayUseUndeclaredServers(context);
         }
         dropIgnoredWaits(context);
+        renewGlobalBroker(context);
+    }
+
+    /** Each run of an exploration needs empty brokers. */
+    private static void renewGlobalBroker(ExtensionContext context) {
+        if (Bridge.undeclaredRun().isPresent() && GlobalBrokerSwitch.isOn(context::getConfigurationParameter)) {
+            ClusterDeclaration.outermostClass(context)
+                    .getStore(NAMESPACE)
+                    .getOrComputeIfAbsent(
+                            GlobalBrokerSwitch.NAME,
+                            _ -> new StoredResource(GlobalBroker.start(context::getConfigurationParameter)::run));
+        }
     }
 
     @Override

@@ -21,6 +21,9 @@ public final class Settings {
     /** The setting that gives the brokers in Docker their links in an ordinary build. */
     public static final String LINKS_ON = ConfigurationParameters.DROP_IN_LINKS + "=true";
 
+    /** The variable with which one container asks for a number of brokers. */
+    public static final String BROKERS_OF_CONTAINER = "EMBEDDEDCLUSTER_BROKERS";
+
     private static final String BROKERS = "embeddedcluster.brokers";
     private static final int EXPLORED_BROKERS = 3;
 

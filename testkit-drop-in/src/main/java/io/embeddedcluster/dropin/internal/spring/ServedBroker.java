@@ -54,19 +54,23 @@ final class ServedBroker {
 
     /** Starts the brokers, and sets the system properties that Spring Kafka sets. */
     static EmbeddedKafkaBroker start(EmbeddedKafka annotation, UnaryOperator<String> placeholders, Class<?> testClass) {
+        return start(
+                new BrokerSpec(annotation, placeholders), testClass, "@EmbeddedKafka of " + testClass.getSimpleName());
+    }
+
+    /** @param name of the broker, for messages */
+    static EmbeddedKafkaBroker start(BrokerSpec spec, Class<?> testClass, String name) {
         try {
-            ServedBroker served = new ServedBroker(new BrokerSpec(annotation, placeholders), testClass);
-            Served.announce(
-                    "@EmbeddedKafka of " + testClass.getSimpleName() + " is served at " + served.getBrokersAsString()
-                            + "." + Served.withoutEffect(served.spec.setup().passiveNames()));
+            ServedBroker served = new ServedBroker(spec, testClass);
+            Served.announce(name + " is served at " + served.getBrokersAsString() + "."
+                    + Served.withoutEffect(served.spec.setup().passiveNames()));
             return served.proxy;
         } catch (IllegalArgumentException refusal) {
             if (WrongInputException.isBehind(refusal)) {
-                throw new WrongInputException(
-                        "@EmbeddedKafka of " + testClass.getName() + " has an error: " + refusal.getMessage(), refusal);
+                throw new WrongInputException(name + " has an error: " + refusal.getMessage(), refusal);
             }
             throw new IllegalArgumentException(
-                    "testkit-drop-in refuses @EmbeddedKafka of " + testClass.getName() + ": " + refusal.getMessage()
+                    "testkit-drop-in refuses " + name + ": " + refusal.getMessage()
                             + "." + RefusedPartException.advice(refusal).orElse("") + " " + Settings.SWITCH_OFF
                             + " starts Spring's broker.",
                     refusal);

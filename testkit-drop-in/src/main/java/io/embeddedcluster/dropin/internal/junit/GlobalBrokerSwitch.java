@@ -1,0 +1,46 @@
+package io.embeddedcluster.dropin.internal.junit;
+
+import io.embeddedcluster.dropin.internal.served.Settings;
+import io.embeddedcluster.internal.junit.platform.PlatformFile;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The parameter with which a user asks for Spring Kafka's global broker. Spring's listener reads it when a test plan begins, and can come before our
+ * listener. So between the plans, a system property hides the user's value from Spring.
+ */
+final class GlobalBrokerSwitch {
+    static final String NAME = "spring.kafka.global.embedded.enabled";
+
+    /** Spring takes each value but {@code true} for a no. */
+    private static final String HIDDEN = "served by testkit-drop-in";
+
+    private GlobalBrokerSwitch() {}
+
+    /** {@return whether the user wants the broker, and this module can serve it} */
+    static boolean isOn(Function<String, Optional<String>> parameters) {
+        return (isHidden(parameters) || isVisible(parameters))
+                && Settings.has("org.springframework.kafka.test.context.EmbeddedKafka")
+                && Settings.isOn();
+    }
+
+    /** {@return whether Spring starts its own broker} */
+    static boolean isVisible(Function<String, Optional<String>> parameters) {
+        return parameters.apply(NAME).filter(Boolean::parseBoolean).isPresent();
+    }
+
+    private static boolean isHidden(Function<String, Optional<String>> parameters) {
+        return parameters.apply(NAME).filter(HIDDEN::equals).isPresent();
+    }
+
+    static void hide() {
+        if (isOn(PlatformFile::setting)) {
+            System.setProperty(NAME, HIDDEN);
+        }
+    }
+
+    /** Lets the tests see the user's value. */
+    static void show() {
+        System.getProperties().replace(NAME, HIDDEN, "true");
+    }
+}
