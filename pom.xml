@@ -1037,6 +1037,7 @@
         <module>verification/testkit-frameworks</module>
         <module>verification/testkit-frameworks-micronaut</module>
         <module>verification/testkit-frameworks-rocketmq</module>
+        <module>verification/testkit-connect</module>
         <module>verification/testkit-http</module>
         <module>verification/testkit-real-kafka</module>
         <module>verification/testkit-real-kraft</module>

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterBuilder extends BuilderWithDefaults {
 
     private int brokers = 1;
+    private String name = "";
     private int firstBrokerId = 1;
     private @Nullable Integer quorum;
     private int observers;
@@ -44,6 +45,16 @@ public final class ClusterBuilder extends BuilderWithDefaults {
     private @Nullable String engine;
 
     ClusterBuilder() {}
+
+    /**
+     * Names the cluster, so that one world can have several Kafka clusters. The nodes then have names such as {@code east-broker-1}.
+     *
+     * @param name a word in lower case, such as {@code east}
+     */
+    public ClusterBuilder name(String name) {
+        this.name = name;
+        return this;
+    }
 
     /**
      * Sets the number of brokers.
@@ -313,6 +324,7 @@ public final class ClusterBuilder extends BuilderWithDefaults {
      */
     public Cluster start() {
         ClusterPlan plan = new ClusterPlan(
+                name,
                 brokers,
                 firstBrokerId,
                 quorumCount(),

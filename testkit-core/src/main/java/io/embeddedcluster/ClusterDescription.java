@@ -48,7 +48,8 @@ final class ClusterDescription {
     }
 
     static String of(Cluster cluster, KafkaEngine engine) {
-        StringBuilder text = new StringBuilder("cluster: seed=").append(cluster.seed());
+        StringBuilder text =
+                new StringBuilder(("cluster " + engine.clusterName()).strip() + ": seed=").append(cluster.seed());
         if (!engine.name().equals(Engines.EMBEDDED)) {
             text.append(" engine=").append(engine.name());
         }
@@ -79,7 +80,7 @@ final class ClusterDescription {
         }
         List<String> partitions = metadata.topics().values().stream()
                 .filter(topic -> !isInternal(topic))
-                .flatMap(topic -> topic.partitions().stream().map(partition -> line(topic, partition)))
+                .flatMap(topic -> topic.partitions().stream().map(partition -> line(topic, partition, engine)))
                 .toList();
         appendFirst(text, partitions, MAX_PARTITIONS, "partitions");
         metadata.topics().values().stream()
@@ -189,10 +190,11 @@ final class ClusterDescription {
                 behind);
     }
 
-    private static String line(ClusterMetadata.Topic topic, ClusterMetadata.Partition partition) {
+    private static String line(ClusterMetadata.Topic topic, ClusterMetadata.Partition partition, KafkaEngine engine) {
         String leader = partition.leader().isEmpty()
                 ? "none"
-                : "broker-" + partition.leader().getAsInt();
+                : (engine.clusterName().isEmpty() ? "" : engine.clusterName() + "-") + "broker-"
+                        + partition.leader().getAsInt();
         return String.format(
                 Locale.ROOT,
                 "%s-%d leader=%s leaderEpoch=%d isr=%s%s replicas=%s",

@@ -187,6 +187,7 @@ class EnsembleCheckTest {
 
         private static ClusterAndItsInside start() {
             EmbeddedNodes running = EmbeddedNodes.start(new ClusterPlan(
+                    "",
                     0,
                     1,
                     3,
@@ -202,7 +203,7 @@ class EnsembleCheckTest {
                     0,
                     0,
                     0));
-            return new ClusterAndItsInside(new Cluster(new EmbeddedEngine(running)), running);
+            return new ClusterAndItsInside(new Cluster(new EmbeddedEngine(running, "")), running);
         }
 
         private void edit(int node, Consumer<QuorumServer> edit) {

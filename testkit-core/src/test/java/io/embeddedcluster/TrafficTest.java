@@ -55,7 +55,7 @@ class TrafficTest {
                             "the leader has records alone",
                             () -> cluster.topic("orders").partition(0).replicas().stream()
                                     .anyMatch(replica -> replica.logEndOffset() > replica.highWatermark() + 30));
-            leader.powerLoss();
+            leader.kill();
             traffic.awaitProgress();
             TrafficReport report = traffic.stop();
 
@@ -65,7 +65,7 @@ class TrafficTest {
                     .hasMessageContainingAll(
                             "lost-record: orders-0: ",
                             "acknowledged, but not in the log",
-                            "power-loss of " + leader.name(),
+                            "kill of " + leader.name(),
                             "(expected: acks=all)");
         }
     }

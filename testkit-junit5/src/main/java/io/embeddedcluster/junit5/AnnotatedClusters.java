@@ -44,6 +44,7 @@ final class AnnotatedClusters {
             topics.add(topicSpec(topic, brokers, config));
         }
         ClusterPlan plan = new ClusterPlan(
+                annotation.name(),
                 brokers,
                 annotation.firstBrokerId(),
                 said(annotation.quorum(), quorum),

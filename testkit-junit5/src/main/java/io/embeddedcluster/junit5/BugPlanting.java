@@ -30,16 +30,21 @@ final class BugPlanting implements BeforeEachCallback, AfterEachCallback {
         if (bugs.isEmpty()) {
             throw misuse(test, "it names no bug (expected: at least one)");
         }
-        Cluster cluster = ClusterDeclaration.find(KafkaSystem.INSTANCE, test)
-                .orElseThrow(() -> misuse(test, "there is no cluster (expected: @EmbeddedCluster)"))
-                .cluster();
-        if (!cluster.supports(EngineCapability.PLANTED_BUGS)) {
+        List<Cluster> clusters = ClusterDeclaration.findAll(KafkaSystem.INSTANCE, test).stream()
+                .map(ClusterDeclaration::cluster)
+                .toList();
+        if (clusters.isEmpty()) {
+            throw misuse(test, "there is no cluster (expected: @EmbeddedCluster)");
+        }
+        if (!clusters.stream().allMatch(cluster -> cluster.supports(EngineCapability.PLANTED_BUGS))) {
             throw new TestAbortedException("the cluster's engine lacks " + EngineCapability.PLANTED_BUGS);
         }
         test.getStore(NAMESPACE)
                 .put(
                         Planted.class,
-                        new Planted(bugs.stream().map(cluster.faults()::plant).toList()));
+                        new Planted(clusters.stream()
+                                .flatMap(cluster -> bugs.stream().map(cluster.faults()::plant))
+                                .toList()));
     }
 
     private static ExtensionConfigurationException misuse(ExtensionContext test, String problem) {

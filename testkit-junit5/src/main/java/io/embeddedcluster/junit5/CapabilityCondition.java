@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import io.embeddedcluster.junit5.internal.MissingCapabilities;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,12 +28,13 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     /** Asks the engine before the cluster starts. The runs of a {@link ClusterTemplate} may have different engines. */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        Optional<ClusterDeclaration<Cluster>> declaration = ClusterTemplateProvider.haveOwnClusters(context)
-                ? Optional.empty()
-                : ClusterDeclaration.find(KafkaSystem.INSTANCE, context);
-        return declaration
+        List<ClusterDeclaration<Cluster>> declarations = ClusterTemplateProvider.haveOwnClusters(context)
+                ? List.of()
+                : ClusterDeclaration.findAll(KafkaSystem.INSTANCE, context);
+        return declarations.stream()
                 .map(declared -> engineOf(declared.request(), context))
-                .flatMap(engine -> reasonToSkip(context, engine::supports))
+                .flatMap(engine -> reasonToSkip(context, engine::supports).stream())
+                .findFirst()
                 .map(ConditionEvaluationResult::disabled)
                 .orElseGet(() -> ConditionEvaluationResult.enabled("the engine may have all capabilities"));
     }
@@ -56,13 +58,16 @@ final class CapabilityCondition implements ExecutionCondition, BeforeEachCallbac
     /** Asks the running cluster, because its engine may have fewer capabilities on this machine. */
     @Override
     public void beforeEach(ExtensionContext context) {
-        Cluster cluster = ClusterDeclaration.find(KafkaSystem.INSTANCE, context)
-                .orElseThrow(() -> new ExtensionConfigurationException("@RequiresCapability on "
-                        + context.getRequiredTestMethod() + ": there is no cluster (expected: @EmbeddedCluster)"))
-                .cluster();
-        reasonToSkip(context, cluster::supports).ifPresent(reason -> {
-            throw new TestAbortedException(reason);
-        });
+        List<ClusterDeclaration<Cluster>> declarations = ClusterDeclaration.findAll(KafkaSystem.INSTANCE, context);
+        if (declarations.isEmpty()) {
+            throw new ExtensionConfigurationException("@RequiresCapability on " + context.getRequiredTestMethod()
+                    + ": there is no cluster (expected: @EmbeddedCluster)");
+        }
+        for (ClusterDeclaration<Cluster> declaration : declarations) {
+            reasonToSkip(context, declaration.cluster()::supports).ifPresent(reason -> {
+                throw new TestAbortedException(reason);
+            });
+        }
     }
 
     private static Optional<String> reasonToSkip(ExtensionContext context, Predicate<EngineCapability> isSupported) {

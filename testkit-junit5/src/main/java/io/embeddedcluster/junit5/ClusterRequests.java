@@ -36,9 +36,10 @@ final class ClusterRequests {
             place.getTestClass().ifPresent(testClass -> requests.addAll(ofFields(testClass, usedBy)));
         }
         if (requests.size() > 1) {
-            throw new ExtensionConfigurationException("there are " + requests.size() + " clusters for "
-                    + place.getDisplayName() + ": " + requests
-                    + " (expected: one; a test can start more with Cluster.builder())");
+            throw new ExtensionConfigurationException(
+                    "there are " + requests.size() + " clusters for "
+                            + place.getDisplayName() + ": " + requests
+                            + " (expected: one; a test can start more with Cluster.builder(), or with @EmbeddedCluster(name = …))");
         }
         return requests.stream().findFirst();
     }

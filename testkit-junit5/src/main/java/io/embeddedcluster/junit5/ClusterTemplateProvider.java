@@ -40,6 +40,10 @@ final class ClusterTemplateProvider implements TestTemplateInvocationContextProv
             throw misuse(
                     context, "the method also has @EmbeddedCluster (expected: clusters only inside @ClusterTemplate)");
         }
+        if (Arrays.stream(clusters).anyMatch(cluster -> !cluster.name().isEmpty())) {
+            throw misuse(
+                    context, "a cluster has a name (expected: no names, because each run has one of these clusters)");
+        }
         return Arrays.stream(clusters).map(Invocation::new);
     }
 
@@ -70,7 +74,8 @@ final class ClusterTemplateProvider implements TestTemplateInvocationContextProv
                 clusters.value()[index],
                 index,
                 ClusterTemplate.class,
-                TestAnnotations.placesAround(context).toList()));
+                TestAnnotations.placesAround(context).toList(),
+                other -> other.name().isEmpty()));
     }
 
     /** {@return whether this is a method whose runs have their own clusters, and not one of these runs} */

@@ -6,6 +6,7 @@ import io.embeddedcluster.world.junit.WorldResource;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Subclasses inherit the annotation, and each subclass gets its own cluster. A nested class without the annotation uses the cluster of
  * the enclosing class. A method with the annotation gets its own cluster. You can also put the annotation on an annotation that you define.
- * An annotation inherits what it does not set from the annotations of base classes and enclosing classes.
+ * An annotation inherits what it does not set from the annotations of base classes and enclosing classes. For several clusters in one
+ * test, repeat the annotation with different {@link #name() names}.
  *
  * <p>The extension injects these types as parameters of constructors, test methods and lifecycle methods, and into fields marked
  * {@link WorldResource}:
@@ -56,6 +58,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Documented
 @Inherited
+@Repeatable(EmbeddedClusters.class)
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(EmbeddedClusterExtension.class)
@@ -63,6 +66,12 @@ public @interface EmbeddedCluster {
 
     /** The default of a number: the value of its configuration parameter or, without one, the default that the attribute names. */
     int CONFIGURED = Integer.MIN_VALUE;
+
+    /**
+     * {@return a word in lower case that tells this cluster from the other Kafka clusters of the test, such as {@code east}. The nodes then
+     * have names such as {@code east-broker-1}, and {@link ClusterName} selects the cluster for a parameter or field.}
+     */
+    String name() default "";
 
     /** {@return the number of brokers; the default is {@code embeddedcluster.brokers}, or else 1} */
     int brokers() default CONFIGURED;

@@ -32,12 +32,18 @@ class EmbeddedClusterExtension extends SystemExtension {
     @Override
     protected void checkFields(Class<?> testClass) {
         super.checkFields(testClass);
+        AnnotationSupport.findAnnotatedFields(testClass, ClusterName.class)
+                .forEach(field -> requireMarked("@ClusterName", field));
         for (Field field : AnnotationSupport.findAnnotatedFields(testClass, ClientConfig.class)) {
-            if (!AnnotationSupport.isAnnotated(field, WorldResource.class)) {
-                throw new ExtensionConfigurationException("@ClientConfig on " + field
-                        + ": nothing is injected there (expected: @WorldResource on the same field)");
-            }
+            requireMarked("@ClientConfig", field);
             ResourceProviders.requireClientWhereConfigured(field, field.getType());
+        }
+    }
+
+    private static void requireMarked(String annotation, Field field) {
+        if (!AnnotationSupport.isAnnotated(field, WorldResource.class)) {
+            throw new ExtensionConfigurationException(annotation + " on " + field
+                    + ": nothing is injected there (expected: @WorldResource on the same field)");
         }
     }
 

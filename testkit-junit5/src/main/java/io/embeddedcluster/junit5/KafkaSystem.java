@@ -6,12 +6,15 @@ import io.embeddedcluster.internal.junit.ClusterDefaults;
 import io.embeddedcluster.internal.junit.ClusterRequest;
 import io.embeddedcluster.internal.junit.ClusterSystem;
 import io.embeddedcluster.internal.junit.ConfigurationParameters;
+import io.embeddedcluster.internal.junit.InheritedAnnotation;
 import io.embeddedcluster.internal.junit.InjectedResource;
 import io.embeddedcluster.internal.junit.InjectionPoint;
+import io.embeddedcluster.internal.junit.TestAnnotations;
 import io.embeddedcluster.internal.junit.cluster.ClusterSpec;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import io.embeddedcluster.world.Lifetime;
 import java.lang.reflect.AnnotatedElement;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,10 +26,13 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /**
  * Describes Kafka, with its brokers and its ZooKeeper ensemble, to {@code internal.junit}, which is the part of the extension for every
  * system.
+ *
+ * @param clusterName the name of the cluster that this object looks for
  */
-final class KafkaSystem implements ClusterSystem<EmbeddedCluster, Cluster> {
+record KafkaSystem(String clusterName) implements ClusterSystem<EmbeddedCluster, Cluster> {
 
-    static final KafkaSystem INSTANCE = new KafkaSystem();
+    /** Looks for the cluster without a name. */
+    static final KafkaSystem INSTANCE = new KafkaSystem("");
 
     private static final int ZNODES = 30;
 
@@ -35,8 +41,6 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, Cluster> {
                     "/(admin|brokers|cluster|config|consumers|controller|controller_epoch|feature"
                             + "|isr_change_notification|latest_producer_id_block|log_dir_event_notification)[/ ].*")
             .asMatchPredicate();
-
-    private KafkaSystem() {}
 
     @Override
     public Class<EmbeddedCluster> annotation() {
@@ -75,12 +79,34 @@ final class KafkaSystem implements ClusterSystem<EmbeddedCluster, Cluster> {
 
     @Override
     public boolean isConfigured(AnnotatedElement place) {
-        return AnnotationSupport.isAnnotated(place, ClientConfig.class);
+        return AnnotationSupport.isAnnotated(place, ClientConfig.class)
+                || AnnotationSupport.isAnnotated(place, ClusterName.class);
     }
 
     @Override
     public Optional<ClusterRequest<Cluster>> requestAt(ExtensionContext place, ExtensionContext usedBy) {
-        return ClusterRequests.at(place, usedBy);
+        return clusterName.isEmpty() ? ClusterRequests.at(place, usedBy) : annotatedAt(place);
+    }
+
+    @Override
+    public Optional<ClusterRequest<Cluster>> annotatedAt(ExtensionContext place) {
+        return InheritedAnnotation.findOne(
+                        EmbeddedCluster.class,
+                        TestAnnotations.placesAround(place).toList(),
+                        cluster -> cluster.name().equals(clusterName))
+                .map(found -> new ClusterRequest.Annotated<>(this, found.value(), found.toString()));
+    }
+
+    @Override
+    public List<ClusterSystem<EmbeddedCluster, Cluster>> eachCluster(ExtensionContext context) {
+        return ClusterNames.of(context).stream()
+                .<ClusterSystem<EmbeddedCluster, Cluster>>map(KafkaSystem::new)
+                .toList();
+    }
+
+    @Override
+    public KafkaSystem clusterFor(AnnotatedElement place, Class<?> type, ExtensionContext context) {
+        return new KafkaSystem(ClusterNames.askedBy(place, type, context));
     }
 
     @Override

@@ -23,7 +23,8 @@ public interface Instance extends ClusterNode {
 
     /**
      * Returns a new copy of the addresses and logins for this start of the instance. The keys are those of the stand-alone programs: {@code
-     * bootstrap.servers}, {@code quorum.connect}, {@code redis.nodes}, and {@code link.db} for each link that existed at the start.
+     * bootstrap.servers}, {@code quorum.connect}, {@code redis.nodes}, and {@code link.db} for each link that existed at the start. The keys of a
+     * named cluster begin with its name, as in {@code east.bootstrap.servers}.
      */
     Properties properties();
 

@@ -5,7 +5,7 @@ import io.embeddedcluster.fault.FaultTarget;
 import io.embeddedcluster.fault.LinkFaults;
 
 /**
- * A link in front of a service, made by {@link World#link}. Its own methods disturb both directions.
+ * A link in front of a service, made by {@link World#link(String, String)}. Its own methods disturb both directions.
  *
  * <p>If one end closes its half of a connection, the link closes the whole connection. Only the testkit implements this interface.
  * Threading: any thread.

@@ -52,12 +52,24 @@ public interface World extends AutoCloseable {
     ServiceLink link(String name, String address);
 
     /**
-     * As {@link #link}, for a stub that speaks HTTP/1.1. Each request is a moment, such as {@code POST /payments}. Like a real service, the link does the
+     * Makes the network over which the clients beside one cluster reach another cluster. A {@link WorldFaults#split} between the nodes of both clusters
+     * cuts it. The link takes part in the schedules of this world, and ends with the world.
+     *
+     * @param name a word for the journal, such as {@code wan}
+     * @param near the cluster beside which the clients run
+     * @param far the cluster that they call
+     * @throws IllegalArgumentException if the name is taken or is no word, or unless the clusters are two clusters of this world
+     * @throws UnsupportedOperationException if the far cluster demands TLS
+     */
+    ClusterLink link(String name, RunningCluster near, RunningCluster far);
+
+    /**
+     * As {@link #link(String, String)}, for a stub that speaks HTTP/1.1. Each request is a moment, such as {@code POST /payments}. Like a real service, the link does the
      * repeat of a successful idempotent write only once: it gives the stored answer, and the stub sees one request.
      *
      * <p>The workers of an exploration open such links by themselves. A plain test needs this method to repeat their finds.
      *
-     * @throws IllegalArgumentException as for {@link #link}
+     * @throws IllegalArgumentException as for {@link #link(String, String)}
      */
     ServiceLink httpLink(String name, String address);
 

@@ -11,7 +11,8 @@ public interface WorldFaults {
 
     /**
      * Splits the network between two groups: no data passes between them, in either direction, until the fault is closed. A group can have nodes
-     * and zones of any cluster, links to services, and the {@link #clients}. Between two clusters, the fault fires only if a node calls the other cluster.
+     * and zones of any cluster, links to services, and the {@link #clients}. Between two clusters, the fault fires only if a node calls the other cluster, or if
+     * a client uses a {@link ClusterLink}.
      *
      * @throws IllegalArgumentException if a group is empty, or if a member is in both groups or does not belong to this world
      * @throws UnsupportedOperationException if the engine of a cluster cannot cut links

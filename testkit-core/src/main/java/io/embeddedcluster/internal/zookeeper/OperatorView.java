@@ -132,7 +132,7 @@ final class OperatorView implements ServerView {
         return server.mode() != ServerMode.OBSERVER
                 ? null
                 : server.ensemble().members().keySet().stream()
-                        .filter(id -> QuorumName.of(id).equals(leader))
+                        .filter(id -> QuorumName.beside(spec.self(), id).equals(leader))
                         .findFirst()
                         .orElse(null);
     }

@@ -255,7 +255,7 @@ public final class QuorumServer {
         if (zkLeader == null || spec.isStandalone()) {
             return null;
         }
-        Membership members = EnsembleMembership.of(ensemble());
+        Membership members = EnsembleMembership.of(ensemble(), spec.self());
         List<NodeName> synced = raft.syncedPeers();
         return new ServerView.LeaderView(
                 raft.activePeers().size(),
@@ -377,7 +377,7 @@ public final class QuorumServer {
     }
 
     private Reconfigurations reconfigurations() {
-        return new Reconfigurations(state, raft, spec.config().operationRules());
+        return new Reconfigurations(state, raft, spec.self(), spec.config().operationRules());
     }
 
     private void stopServing(CommandForwarder forwarder, String reason) {
@@ -442,7 +442,7 @@ public final class QuorumServer {
         }
 
         private boolean isRemovedFromVoters(NodeName present) {
-            return !EnsembleMembership.of(ensemble()).voters().contains(present);
+            return !EnsembleMembership.of(ensemble(), spec.self()).voters().contains(present);
         }
 
         @Override

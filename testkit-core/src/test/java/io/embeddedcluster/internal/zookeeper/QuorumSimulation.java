@@ -89,7 +89,7 @@ final class QuorumSimulation {
         members = IntStream.rangeClosed(1, names.size())
                 .mapToObj(id -> SimulatedOperator.member(id, id > names.size() - observers))
                 .toList();
-        truth = new QuorumTruth(QuorumSpec.of(1, members).membership());
+        truth = new QuorumTruth(QuorumSpec.of("", 1, members).membership());
         int snapshotAfter = nemesis.nextInt(5, 300);
         names.forEach(name -> servers.add(new Server(world.add(name), snapshotAfter)));
         IntStream.rangeClosed(1, WIRE_CLIENTS + LIBRARY_CLIENTS)
@@ -252,7 +252,7 @@ final class QuorumSimulation {
 
         void boot() {
             machine.boot(host -> {
-                QuorumSpec spec = QuorumSpec.of(names.indexOf(machine.name()) + 1, members)
+                QuorumSpec spec = QuorumSpec.of("", names.indexOf(machine.name()) + 1, members)
                         .withConfig(config);
                 server = new QuorumServer(
                         spec.withRaft(spec.raft().withSnapshots(snapshotAfter, 5)),

@@ -89,6 +89,7 @@ public record KafkaClusterSpec(
         try {
             ClusterBuilder builder = Builders.withDefaultSettings(
                     Cluster.builder()
+                            .name(plan.name())
                             .brokers(plan.brokers())
                             .firstBrokerId(plan.firstBrokerId())
                             .quorum(plan.quorum())

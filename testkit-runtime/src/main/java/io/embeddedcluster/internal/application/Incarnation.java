@@ -38,7 +38,7 @@ final class Incarnation {
     static final Duration FORCE_LIMIT = Duration.ofSeconds(10);
 
     private final List<Route> routes;
-    private final Map<String, Integer> ports = new LinkedHashMap<>();
+    private final Map<String, Integer> ports;
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Gate gate;
     private final InstanceThreads threads;
@@ -55,11 +55,14 @@ final class Incarnation {
         this.routes = routes;
         this.gate = new Gate(instance);
         this.threads = new InstanceThreads(instance, whenDied);
-        routes.forEach(route -> ports.put(route.node().name(), route.port()));
+        this.ports = Route.portsOf(routes);
         routes.stream()
                 .map(Route::member)
                 .distinct()
-                .forEach(member -> properties.putAll(member.addresses().properties(ports)));
+                .map(ClusterParts::addresses)
+                .forEach(addresses -> addresses
+                        .properties(ports)
+                        .forEach((key, value) -> properties.put(addresses.keyPrefix() + key, value)));
         this.handle = handleOf.apply(this);
     }
 

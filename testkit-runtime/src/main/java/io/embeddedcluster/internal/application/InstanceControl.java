@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.engine.live.LiveNodes;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class InstanceControl implements NodeControl {
     private final int id;
     private final ApplicationEngine engine;
     private final LiveNodes live;
-    private final NodeSlot<InstanceNode> slot;
+    private final NodeSlot<RouteNode> slot;
 
     /** The starts whose {@code close()} has not returned. */
     private final List<Incarnation> ending = new CopyOnWriteArrayList<>();
@@ -53,7 +54,13 @@ final class InstanceControl implements NodeControl {
                 NodeName.of(engine.application().name(), id),
                 0,
                 new DiskPolicy(DiskSpace.unlimited(), false),
-                host -> new InstanceNode(host, incarnation(), engine.callers()));
+                this::node);
+    }
+
+    private RouteNode node(Host host) {
+        Incarnation start = incarnation();
+        return new RouteNode(
+                host, start.routes(), (node, peer) -> engine.callers().add(node, peer, start));
     }
 
     boolean hasStarted() {
@@ -149,17 +156,9 @@ final class InstanceControl implements NodeControl {
                 (thread, problem) -> engine.died(name(), "thread " + thread.getName() + " has died", problem),
                 own -> new InstanceHandle(engine, this, () -> own));
         incarnation = next;
-        next.routes().forEach(this::shutWithItsNode);
+        next.routes().forEach(route -> endsOfWatches.add(route.shutWithNode(slot)));
         slot.start();
         return next;
-    }
-
-    /** Many clients pause after a refusal, but not after a connection that opens and closes at once. */
-    private void shutWithItsNode(Route route) {
-        route.member().engine().refusal(route.node().name()).ifPresent(refusal -> {
-            endsOfWatches.add(refusal.watch((refuses, done) -> slot.shutPort(route.port(), refuses, done)));
-            endsOfWatches.add(() -> slot.shutPort(route.port(), false, () -> {}));
-        });
     }
 
     private List<Route> routes() {

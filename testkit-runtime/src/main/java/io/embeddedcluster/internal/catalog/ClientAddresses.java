@@ -16,6 +16,11 @@ public interface ClientAddresses {
      */
     Map<String, String> properties(Map<String, Integer> ports);
 
+    /** {@return what stands before each key of {@link #properties} for an instance, as in {@code east.}; empty unless the cluster has a name} */
+    default String keyPrefix() {
+        return "";
+    }
+
     /** {@return the addresses and logins for a client that is no instance, under the keys of the stand-alone programs} */
     Map<String, String> directProperties(RunningCluster cluster);
 

@@ -18,6 +18,11 @@ public record NodeName(String value) implements Comparable<NodeName> {
         return new NodeName(kind + "-" + id);
     }
 
+    /** {@return a name that begins with the name of its cluster, as in {@code east-broker-1}, unless the cluster has no name} */
+    public static NodeName of(String cluster, String kind, int id) {
+        return of(cluster.isEmpty() ? kind : cluster + "-" + kind, id);
+    }
+
     @Override
     public int compareTo(NodeName other) {
         return value.compareTo(other.value);

@@ -7,7 +7,7 @@ import io.embeddedcluster.internal.junit.cluster.SharedClusters.Loan;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.RunningCluster;
-import java.lang.annotation.Annotation;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -73,6 +73,14 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         return Optional.empty();
     }
 
+    /** {@return the declarations of all clusters of a system that apply here} */
+    public static <C extends RunningCluster> List<ClusterDeclaration<C>> findAll(
+            ClusterSystem<?, C> system, ExtensionContext usedBy) {
+        return system.eachCluster(usedBy).stream()
+                .flatMap(own -> find(own, usedBy).stream())
+                .toList();
+    }
+
     /**
      * Returns the declaration that applies here.
      *
@@ -94,16 +102,16 @@ public final class ClusterDeclaration<C extends RunningCluster> {
 
     /** {@return JUnit's store for the clusters of a system, and for what belongs to them} */
     static Store store(ClusterSystem<?, ?> system, ExtensionContext context) {
-        return context.getStore(Namespace.create(ClusterDeclaration.class, system.annotation()));
+        return context.getStore(Namespace.create(ClusterDeclaration.class, system.annotation(), system.clusterName()));
     }
 
     private Store store(ExtensionContext context) {
         return store(system, context);
     }
 
-    /** {@return the annotation of the system} */
-    public Class<? extends Annotation> annotation() {
-        return system.annotation();
+    /** {@return a text that tells this cluster from the other clusters of its test} */
+    public String label() {
+        return system.annotation().getSimpleName() + " " + system.clusterName();
     }
 
     ClusterSystem<?, C> system() {
@@ -241,7 +249,7 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         return own != 0
                 ? own
                 : TestWorlds.declarations(usedBy).stream()
-                        .filter(other -> other.annotation() != annotation())
+                        .filter(other -> !other.label().equals(label()))
                         .mapToLong(ClusterDeclaration::knownSeed)
                         .filter(seed -> seed != 0)
                         .findFirst()

@@ -44,14 +44,15 @@ abstract class ClusterLifecycle extends FailureReports
             return;
         }
 
-        NewInstances.requireSameCluster(system, context);
+        List<? extends ClusterSystem<?, ?>> clusters = system.eachCluster(context);
+        clusters.forEach(own -> NewInstances.requireSameCluster(own, context));
         ParallelTests.awaitTurn(context);
-        useCluster(context);
+        clusters.forEach(own -> useCluster(own, context));
         JunitExplorer.get().clusterRuns(context);
     }
 
     /** Does nothing if the test uses the cluster already. */
-    private void useCluster(ExtensionContext context) {
+    private static void useCluster(ClusterSystem<?, ?> system, ExtensionContext context) {
         Store store = ClusterDeclaration.store(system, context);
         FaultCleanup faults = ClusterDeclaration.require(system, context).faults();
         FaultCleanup before = store.get(FaultCleanup.class, FaultCleanup.class);
@@ -60,13 +61,13 @@ abstract class ClusterLifecycle extends FailureReports
             store.put(FaultCleanup.class, faults);
             ClusterDeclaration.store(system, ClusterDeclaration.outermostClass(context))
                     .put(FAULTS_OF_CLASS, faults);
-            markBeginning(context);
+            markBeginning(system, context);
             FilledFields.followCluster(system, context);
         }
     }
 
     /** Remembers when a test begins, so that its failure does not show the findings of earlier tests. */
-    private void markBeginning(ExtensionContext test) {
+    private static void markBeginning(ClusterSystem<?, ?> system, ExtensionContext test) {
         ClusterDeclaration.find(system, test)
                 .flatMap(ClusterDeclaration::runningCluster)
                 .map(cluster -> ClusterParts.of(cluster).engine().journal().nowMicros())
@@ -76,7 +77,7 @@ abstract class ClusterLifecycle extends FailureReports
     /** If Spring's extension runs after this one, it may replace the cluster after {@link #beforeEach}. */
     private void followCluster(ExtensionContext context) {
         if (isInCharge(context) && system.otherOwner(context).isPresent()) {
-            useCluster(context);
+            useCluster(system, context);
         }
     }
 
@@ -128,25 +129,36 @@ abstract class ClusterLifecycle extends FailureReports
 
     /** A cluster can outlive its test, and Spring swallows the exception with which a cluster closes. */
     private void requireNoNewDefect(ExtensionContext context) {
-        Stream.concat(
-                        ClusterDeclaration.find(system, context).flatMap(ClusterDeclaration::runningCluster).stream(),
-                        TestWorlds.links(context).stream())
+        Stream.concat(runningClusters(context), TestWorlds.links(context).stream())
                 .forEach(cluster -> ClusterParts.of(cluster).requireNoNewDefect());
     }
 
+    private Stream<RunningCluster> runningClusters(ExtensionContext context) {
+        return ClusterDeclaration.findAll(system, context).stream()
+                .flatMap(declaration -> declaration.runningCluster().stream());
+    }
+
+    /** {@return the objects under this key for all clusters of the system, which the store then forgets} */
+    private List<FaultCleanup> takeCleanups(Object key, ExtensionContext context) {
+        return system.eachCluster(context).stream()
+                .flatMap(own ->
+                        Stream.ofNullable(ClusterDeclaration.store(own, context).remove(key, FaultCleanup.class)))
+                .toList();
+    }
+
     private void endTest(ExtensionContext context) {
-        FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FaultCleanup.class, FaultCleanup.class);
-        if (faults != null) {
-            List<String> unfired = new ArrayList<>(faults.takeUnfired());
+        List<FaultCleanup> cleanups = takeCleanups(FaultCleanup.class, context);
+        if (!cleanups.isEmpty()) {
+            List<String> unfired = new ArrayList<>();
+            cleanups.forEach(faults -> unfired.addAll(faults.takeUnfired()));
             List<RunningCluster> links = TestWorlds.links(context);
             unfired.addAll(ClusterParts.takeUnfired(links));
-            faults.testEnds(ordersItsMethods(context));
+            cleanups.forEach(faults -> faults.testEnds(ordersItsMethods(context)));
             links.forEach(link -> link.faults().heal());
             failFor(unfired, context);
         }
-        ClusterDeclaration.find(system, context)
-                .flatMap(ClusterDeclaration::runningCluster)
-                .ifPresent(cluster -> ClusterParts.of(cluster)
+        runningClusters(context)
+                .forEach(cluster -> ClusterParts.of(cluster)
                         .engine()
                         .effects()
                         .unusedChecks()
@@ -157,8 +169,9 @@ abstract class ClusterLifecycle extends FailureReports
     /** The faults of a {@code @BeforeAll} method have all tests of the class to fire, also the nested tests. */
     @Override
     public void afterAll(ExtensionContext context) {
-        FaultCleanup faults = ClusterDeclaration.store(system, context).remove(FAULTS_OF_CLASS, FaultCleanup.class);
-        List<String> unfired = faults == null ? List.of() : faults.takeUnfiredOfClass();
+        List<String> unfired = takeCleanups(FAULTS_OF_CLASS, context).stream()
+                .flatMap(faults -> faults.takeUnfiredOfClass().stream())
+                .toList();
         JunitExplorer.get().declaredClassEnds(context);
         failFor(unfired, context);
     }

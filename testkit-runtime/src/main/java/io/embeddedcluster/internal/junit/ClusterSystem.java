@@ -5,6 +5,7 @@ import io.embeddedcluster.world.Lifetime;
 import io.embeddedcluster.world.RunningCluster;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +41,29 @@ public interface ClusterSystem<A extends Annotation, C extends RunningCluster> {
      * @throws ExtensionConfigurationException if a value is not allowed; the message has the value and the allowed values
      */
     ClusterSpec<C> spec(A annotation, ClusterDefaults defaults);
+
+    /** {@return the name of the cluster that this object looks for; empty for the cluster without a name} */
+    default String clusterName() {
+        return "";
+    }
+
+    /**
+     * Returns one object for each cluster of this system that a test or class has, always in the same order. Without a cluster, it returns this object.
+     *
+     * @throws ExtensionConfigurationException if the names of the clusters are wrong
+     */
+    default List<ClusterSystem<A, C>> eachCluster(ExtensionContext context) {
+        return List.of(this);
+    }
+
+    /**
+     * Returns the element of {@link #eachCluster} whose cluster a parameter or field of this type asks for.
+     *
+     * @throws ExtensionConfigurationException if the place does not select one cluster
+     */
+    default ClusterSystem<A, C> clusterFor(AnnotatedElement place, Class<?> type, ExtensionContext context) {
+        return this;
+    }
 
     /** {@return the type of the handle through which tests use a cluster} */
     Class<?> handleType();

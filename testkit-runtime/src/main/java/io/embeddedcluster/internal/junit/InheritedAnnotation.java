@@ -9,11 +9,16 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -50,22 +55,56 @@ public final class InheritedAnnotation<A extends Annotation> {
                         type, places.get(0), sources(type, places).toList()));
     }
 
-    /** As {@link #find}, for one entry of a list that another annotation of the first place contains. */
+    /** As {@link #find}, among the repeated annotations that describe one cluster. The annotations of other clusters do not count. */
+    public static <A extends Annotation> Optional<InheritedAnnotation<A>> findOne(
+            Class<A> type, List<? extends AnnotatedElement> places, Predicate<A> isOfCluster) {
+        return places.isEmpty()
+                        || sources(type, places.subList(0, 1), isOfCluster)
+                                .findAny()
+                                .isEmpty()
+                ? Optional.empty()
+                : Optional.of(new InheritedAnnotation<>(
+                        type, places.get(0), sources(type, places, isOfCluster).toList()));
+    }
+
+    /** {@return the annotations that apply to some places, by the class, method or annotation on which they stand; the nearest first} */
+    public static <A extends Annotation> Map<AnnotatedElement, List<A>> all(
+            Class<A> type, List<? extends AnnotatedElement> places) {
+        return sources(type, places)
+                .collect(Collectors.groupingBy(
+                        Source::element,
+                        LinkedHashMap::new,
+                        Collectors.mapping(source -> type.cast(source.annotation()), Collectors.toList())));
+    }
+
+    /** As {@link #findOne}, for one entry of a list that another annotation of the first place contains. */
     public static <A extends Annotation> InheritedAnnotation<A> ofEntry(
-            Class<A> type, A entry, int index, Class<? extends Annotation> list, List<AnnotatedElement> places) {
+            Class<A> type,
+            A entry,
+            int index,
+            Class<? extends Annotation> list,
+            List<AnnotatedElement> places,
+            Predicate<A> isOfCluster) {
         Source own = new Source(sources(list, places).findFirst().orElseThrow().element(), entry, index);
         return new InheritedAnnotation<>(
                 type,
                 places.get(0),
-                Stream.concat(Stream.of(own), sources(type, places)).toList());
+                Stream.concat(Stream.of(own), sources(type, places, isOfCluster))
+                        .toList());
+    }
+
+    private static <A extends Annotation> Stream<Source> sources(
+            Class<A> type, List<? extends AnnotatedElement> places, Predicate<A> isOfCluster) {
+        return sources(type, places).filter(source -> isOfCluster.test(type.cast(source.annotation())));
     }
 
     private static Stream<Source> sources(Class<? extends Annotation> type, List<? extends AnnotatedElement> places) {
         Set<AnnotatedElement> all = new LinkedHashSet<>();
         places.forEach(place -> collect(place, all));
-        return all.stream()
-                .flatMap(element -> Stream.ofNullable(element.getDeclaredAnnotation(type))
-                        .map(annotation -> new Source(element, annotation, 0)));
+        return all.stream().flatMap(element -> {
+            Annotation[] own = element.getDeclaredAnnotationsByType(type);
+            return IntStream.range(0, own.length).mapToObj(index -> new Source(element, own[index], index));
+        });
     }
 
     /** The order is JUnit's: the place, its annotations, its interfaces, and its superclass. */

@@ -26,17 +26,17 @@ final class NewInstances {
      *
      * @throws ExtensionConfigurationException if each test has its own cluster, and JUnit does not say for which test the instance is
      */
-    static void requireKnownCluster(SystemExtension extension, ExtensionContext context) {
+    static void requireKnownCluster(SystemExtension extension, ClusterSystem<?, ?> system, ExtensionContext context) {
         if (context.getTestMethod().isPresent() || isForAllTests(context)) {
             return;
         }
-        boolean isOfTests = ClusterDeclaration.find(extension.system, context)
+        boolean isOfTests = ClusterDeclaration.find(system, context)
                 .map(ClusterDeclaration::isPerMethod)
                 .orElseGet(() -> isExtensionOfMethods(extension, context));
         if (isOfTests) {
             throw tooOld(context);
         }
-        ClusterDeclaration.store(extension.system, context).put(GIVEN_THE_CLASSES, true);
+        ClusterDeclaration.store(system, context).put(GIVEN_THE_CLASSES, true);
     }
 
     /** Looks for methods with an annotation that names the extension, because such an annotation declares a cluster. */

@@ -4,7 +4,11 @@ import io.embeddedcluster.world.World;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -42,7 +46,7 @@ public abstract class SystemExtension extends ClusterLifecycle
         if (!isInCharge(context)) {
             return;
         }
-        ClusterDeclaration.find(system, context).ifPresent(declaration -> {
+        ClusterDeclaration.findAll(system, context).forEach(declaration -> {
             declaration.check();
             declaration.bringBackNodes();
         });
@@ -50,7 +54,7 @@ public abstract class SystemExtension extends ClusterLifecycle
         // Does not start the cluster yet, because all methods of the class may be disabled.
         List<Field> fields = markedFields.ofClass(context.getRequiredTestClass(), context);
         fields.forEach(field -> markedFields.requireUnshared(field, context));
-        FilledFields.fill(system, fields, null, context);
+        byCluster(fields, context).forEach((own, ofCluster) -> FilledFields.fill(own, ofCluster, null, context));
         fields.forEach(field -> injector.closeWith(context, () -> markedFields.clear(field, null)));
     }
 
@@ -84,16 +88,24 @@ public abstract class SystemExtension extends ClusterLifecycle
             return;
         }
         checkFields(testInstance.getClass());
-        if (ClusterDeclaration.find(system, context).isPresent()
+        if (!ClusterDeclaration.findAll(system, context).isEmpty()
                 && system.otherOwner(context).isEmpty()) {
             new UnmarkedFields(system).requireNoneInVain(testInstance);
         }
         List<Field> fields = markedFields.ofInstance(testInstance.getClass(), context);
-        if (!fields.isEmpty()) {
-            NewInstances.requireKnownCluster(this, context);
+        byCluster(fields, context).forEach((own, ofCluster) -> {
+            NewInstances.requireKnownCluster(this, own, context);
             ParallelTests.awaitTurn(context);
-            FilledFields.fill(system, fields, testInstance, context);
-        }
+            FilledFields.fill(own, ofCluster, testInstance, context);
+        });
+    }
+
+    private Map<ClusterSystem<?, ?>, List<Field>> byCluster(List<Field> fields, ExtensionContext context) {
+        return fields.stream()
+                .collect(Collectors.groupingBy(
+                        field -> system.clusterFor(field, field.getType(), context),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
     }
 
     @Override
@@ -113,11 +125,13 @@ public abstract class SystemExtension extends ClusterLifecycle
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        Parameter place = parameter.getParameter();
+        ClusterSystem<?, ?> own = system.clusterFor(place, place.getType(), context);
         if (parameter.getDeclaringExecutable() instanceof Constructor<?> constructor) {
-            NewInstances.requireKnownCluster(this, context);
+            NewInstances.requireKnownCluster(this, own, context);
             ParallelTests.awaitTurn(context);
-            FilledFields.constructorIsGiven(system, constructor.getDeclaringClass(), context);
+            FilledFields.constructorIsGiven(own, constructor.getDeclaringClass(), context);
         }
-        return injector.provide(parameter.getParameter(), context);
+        return new Injector(own).provide(place, context);
     }
 }

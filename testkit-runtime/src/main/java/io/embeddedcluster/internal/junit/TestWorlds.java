@@ -35,13 +35,15 @@ public final class TestWorlds {
 
     /** {@return whether this system is the first system of a test or class} */
     static boolean beginsWith(ClusterSystem<?, ?> system, ExtensionContext context) {
-        return declarations(context).stream().limit(1).anyMatch(first -> first.annotation() == system.annotation());
+        return declarations(context).stream()
+                .limit(1)
+                .anyMatch(first -> first.system().annotation() == system.annotation());
     }
 
     /** {@return the declarations of the clusters of a test or class, always in the same order} */
     public static List<ClusterDeclaration<?>> declarations(ExtensionContext context) {
         return SYSTEMS.values().stream()
-                .<ClusterDeclaration<?>>flatMap(system -> ClusterDeclaration.find(system, context).stream())
+                .<ClusterDeclaration<?>>flatMap(system -> ClusterDeclaration.findAll(system, context).stream())
                 .toList();
     }
 

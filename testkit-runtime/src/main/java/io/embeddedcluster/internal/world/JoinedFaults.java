@@ -30,6 +30,9 @@ import java.util.stream.Stream;
 /** The faults of all members of a world. Threading: any thread but an event loop. */
 record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) implements WorldFaults {
 
+    private static final String UNUSED_LINK =
+            "No data has passed between the clusters (expected: a client with the properties() of world.link(name, near, far)).";
+
     /**
      * A member of one side of a split.
      *
@@ -49,6 +52,8 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
                 }
                 addLinks(links, from, to);
                 addLinks(links, to, from);
+                clusterLinks(from, to).forEach(link -> addLinks(links, link, to));
+                clusterLinks(to, from).forEach(link -> addLinks(links, link, from));
             }
         }
         String description = "split " + one.stream().map(End::name).toList() + " from "
@@ -66,11 +71,36 @@ record JoinedFaults(Supplier<List<ClusterParts>> members, Moments moments) imple
                                         .mapToLong(InjectedFault::timesFired)
                                         .sum(),
                                 () -> cuts.forEach(InjectedFault::end)));
+        if (one.stream().anyMatch(from -> other.stream().anyMatch(to -> areTwinClusters(from, to)))) {
+            members.get().get(0).active().explain(split, () -> UNUSED_LINK, () -> {});
+            return split;
+        }
         // Nodes may have nothing to say to each other.
         return Stream.concat(one.stream(), other.stream())
                         .allMatch(end -> end.owner().isPresent())
                 ? split.mayNotFire()
                 : split;
+    }
+
+    /** {@return the links over which the clients beside one node reach the other node} */
+    private Stream<End> clusterLinks(End near, End far) {
+        return members.get().stream()
+                .filter(member -> member.engine() instanceof ClusterLinkEngine link
+                        && near.owner().isPresent()
+                        && far.owner().isPresent()
+                        && link.leads(near.owner().get(), far.owner().get()))
+                .map(member -> new End(Optional.of(member), member.name(), ""));
+    }
+
+    /** {@return whether two nodes belong to clusters of one system with different names} Only a client can connect such clusters. */
+    private static boolean areTwinClusters(End one, End other) {
+        if (one.owner().isEmpty() || other.owner().isEmpty()) {
+            return false;
+        }
+        ClusterParts first = one.owner().get();
+        ClusterParts second = other.owner().get();
+        return first.cluster().getClass() == second.cluster().getClass()
+                && !first.addresses().keyPrefix().equals(second.addresses().keyPrefix());
     }
 
     /** A node knows a node of another cluster only by its address. */

@@ -25,6 +25,7 @@ import io.embeddedcluster.internal.rest.PlainRest;
 import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
 import io.embeddedcluster.world.Application;
 import io.embeddedcluster.world.Await;
+import io.embeddedcluster.world.ClusterLink;
 import io.embeddedcluster.world.ClusterStateException;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.EffectsCheck;
@@ -94,8 +95,8 @@ public final class JoinedWorld implements World {
         Set<String> names = new HashSet<>();
         for (String name : timeline.nodeNames()) {
             if (!names.add(name)) {
-                throw new IllegalArgumentException(
-                        "two clusters have a node " + name + " (expected: clusters of different systems)");
+                throw new IllegalArgumentException("two clusters have a node " + name
+                        + " (expected: clusters of different systems, or Kafka clusters with different names)");
             }
         }
         Engine first = this.clusters.get(0).engine();
@@ -184,6 +185,15 @@ public final class JoinedWorld implements World {
     public ServiceLink link(String name, String address) {
         return new LinkHandle(addLink(
                 name, seed -> LinkHandle.clusterOf(name, new LinkEngine(name, Relay.resolveUpstream(address), seed))));
+    }
+
+    @Override
+    public ClusterLink link(String name, RunningCluster near, RunningCluster far) {
+        ClusterLinkHandle.requireLinkable(this, near, far);
+        return new ClusterLinkHandle(addLink(
+                name,
+                seed -> LinkHandle.clusterOf(
+                        name, new ClusterLinkEngine(name, ClusterParts.of(near), ClusterParts.of(far), seed))));
     }
 
     @Override

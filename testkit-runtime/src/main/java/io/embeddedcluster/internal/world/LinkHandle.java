@@ -1,11 +1,10 @@
 package io.embeddedcluster.internal.world;
 
-import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.LinkFaults;
-import io.embeddedcluster.fault.Toxic;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.catalog.SystemTraffic;
+import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.fault.EngineHandle;
 import io.embeddedcluster.internal.fault.FaultInjector;
@@ -13,24 +12,16 @@ import io.embeddedcluster.world.RunningCluster;
 import io.embeddedcluster.world.ServiceLink;
 
 /** A link to a service, as the test uses it. Threading: any thread but an event loop. */
-record LinkHandle(RunningCluster cluster) implements ServiceLink {
+record LinkHandle(RunningCluster cluster) implements ServiceLink, BothDirections {
 
     /** {@return the cluster of one node that stands for a link} */
-    static EngineHandle clusterOf(String name, LinkEngine engine) {
+    static EngineHandle clusterOf(String name, Engine engine) {
         return new EngineHandle(engine, (active, nodes) -> new FaultInjector(engine, active, nodes) {
             @Override
             protected SystemAdapter adapter() {
                 return new SystemAdapter("link." + name, nodes, new SystemTraffic());
             }
         });
-    }
-
-    ClusterNode node() {
-        return cluster.nodes().get(0);
-    }
-
-    private LinkFaults both() {
-        return cluster.faults().between(cluster.faults().clients(), node());
     }
 
     @Override
@@ -71,31 +62,6 @@ record LinkHandle(RunningCluster cluster) implements ServiceLink {
     @Override
     public Fault outage() {
         return cluster.faults().outage();
-    }
-
-    @Override
-    public Fault add(Toxic toxic) {
-        return both().add(toxic);
-    }
-
-    @Override
-    public LinkFaults onSomeConnections(double probability) {
-        return both().onSomeConnections(probability);
-    }
-
-    @Override
-    public int reset() {
-        return both().reset();
-    }
-
-    @Override
-    public Fault silence() {
-        return both().silence();
-    }
-
-    @Override
-    public Fault resetSender() {
-        return both().resetSender();
     }
 
     @Override

@@ -55,6 +55,7 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
             .collect(Collectors.toUnmodifiableSet());
 
     private final EmbeddedNodes running;
+    private final String clusterName;
     private final List<NodeControl> brokers = new CopyOnWriteArrayList<>();
     private OptionalInt nextBrokerId = OptionalInt.empty();
     private final List<QuorumNodeControl> quorum = new CopyOnWriteArrayList<>();
@@ -65,9 +66,10 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     private final BrokerHistory history;
 
     /** Makes the engine of a running cluster. */
-    public EmbeddedEngine(EmbeddedNodes running) {
+    public EmbeddedEngine(EmbeddedNodes running, String clusterName) {
         super(running.live());
         this.running = running;
+        this.clusterName = clusterName;
         running.brokerIds().forEach(id -> brokers.add(new SlotControl(id, running.broker(id))));
         List<QuorumNodeControl> present = new ArrayList<>();
         for (int id = 1; id <= running.quorum().size(); id++) {
@@ -84,6 +86,11 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public String name() {
         return Engines.EMBEDDED;
+    }
+
+    @Override
+    public String clusterName() {
+        return clusterName;
     }
 
     @Override

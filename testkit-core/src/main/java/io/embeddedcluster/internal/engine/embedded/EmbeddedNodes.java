@@ -157,7 +157,7 @@ public final class EmbeddedNodes {
 
     /** Starts the schema registry. Its clients wait until it has read its topic. */
     void addRegistry(Map<String, String> config) {
-        Registry added = RegistryProvider.find().add(live, config, this::brokerIds);
+        Registry added = RegistryProvider.find().add(live, plan.name(), config, this::brokerIds);
         registry = Optional.of(added);
         added.node().start();
     }
@@ -172,7 +172,7 @@ public final class EmbeddedNodes {
 
     private NodeSlot<BrokerProgram> brokerSlot(int id) {
         return live.add(
-                BrokerName.of(id),
+                BrokerName.of(plan.name(), id),
                 port(plan.brokerPortBase(), id),
                 brokerDisk,
                 host -> recorded(specs.broker(id, quorum.size(), brokers, host, observers), host));
@@ -203,7 +203,7 @@ public final class EmbeddedNodes {
 
     private NodeSlot<QuorumProgram> quorumSlot(int id) {
         return live.add(
-                QuorumName.of(id),
+                QuorumName.of(plan.name(), id),
                 port(plan.quorumPortBase(), id),
                 DiskPolicies.OF_QUORUM,
                 host -> new QuorumProgram(specs.quorumServer(id, quorumAddresses(), host, observers, sessions.holds())

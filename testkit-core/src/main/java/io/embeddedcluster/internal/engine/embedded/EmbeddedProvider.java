@@ -23,6 +23,6 @@ public final class EmbeddedProvider implements EngineProvider {
 
     @Override
     public KafkaEngine start(ClusterPlan plan, Map<String, String> settings) {
-        return new EmbeddedEngine(EmbeddedNodes.start(plan));
+        return new EmbeddedEngine(EmbeddedNodes.start(plan), plan.name());
     }
 }

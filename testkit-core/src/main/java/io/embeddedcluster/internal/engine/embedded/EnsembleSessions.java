@@ -159,7 +159,7 @@ public final class EnsembleSessions {
     /** Makes all servers but one refuse the client of a session. This replaces an earlier call for the same session. */
     public void admitOnlyAt(long session, int nodeId) {
         admitAnywhere(session);
-        Move move = new Move(session, QuorumName.of(nodeId));
+        Move move = new Move(session, QuorumName.beside(quorum.getFirst().name(), nodeId));
         moves.put(session, move);
         quorum.forEach(move::refuseAt);
     }

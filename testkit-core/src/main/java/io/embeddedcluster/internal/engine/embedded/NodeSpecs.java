@@ -27,7 +27,6 @@ import io.embeddedcluster.internal.kafka.login.SignedTokens;
 import io.embeddedcluster.internal.kafka.login.Users;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.model.TopicName;
-import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.oauth.TokenIssuer;
 import io.embeddedcluster.internal.observer.ClusterObserver;
 import io.embeddedcluster.internal.raft.RaftSpec;
@@ -45,7 +44,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +72,7 @@ final class NodeSpecs {
      */
     NodeSpecs(ClusterPlan plan, long seed) {
         this.plan = plan;
-        this.clusterId = clusterId(seed);
+        this.clusterId = plan.clusterId(seed);
         this.firstLeader = firstLeader(plan, seed);
         KafkaRelease release = KafkaRelease.named(plan.kafkaVersion());
         this.brokerConfigs = BrokerConfigs.of(
@@ -147,11 +145,6 @@ final class NodeSpecs {
     /** {@return the ACLs that exist from the start} */
     List<Acl> acls() {
         return acls;
-    }
-
-    private static String clusterId(long seed) {
-        RandomGenerator random = new RandomStreams(seed).stream("cluster-id");
-        return Uuid.random(random).toString();
     }
 
     /** Selects a random voter, so that tests do not come to depend on a certain leader. */
@@ -241,17 +234,20 @@ final class NodeSpecs {
         List<EnsembleMember> founders = IntStream.rangeClosed(1, plan.quorumNodes())
                 .mapToObj(each -> EnsembleMember.local(each, each > plan.quorum(), addresses.get(each - 1)))
                 .toList();
-        QuorumSpec spec = QuorumSpec.of(id, founders).withConfig(quorumConfig);
-        RaftSpec raft =
-                spec.raft().withContacts(quorumNames(addresses.size())).withFirstCandidate(QuorumName.of(firstLeader));
+        QuorumSpec spec = QuorumSpec.of(plan.name(), id, founders).withConfig(quorumConfig);
+        RaftSpec raft = spec.raft()
+                .withContacts(quorumNames(addresses.size()))
+                .withFirstCandidate(QuorumName.of(plan.name(), firstLeader));
         boolean isTimeoutSet = settings.isSessionTimeoutSet();
         // By default, the session of a dead broker ends before its timeout. If the test sets this timeout, it wants to
         // see what happens until then, so the session lasts as long.
         return new QuorumServer((isTimeoutSet ? spec.withoutEarlyEnds() : spec).withRaft(raft), host, observers, holds);
     }
 
-    private static List<NodeName> quorumNames(int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(QuorumName::of).toList();
+    private List<NodeName> quorumNames(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(id -> QuorumName.of(plan.name(), id))
+                .toList();
     }
 
     BrokerSettings settings() {

@@ -39,7 +39,8 @@ public interface RegistryProvider {
     /**
      * Adds the node, which is down until its control starts it.
      *
+     * @param cluster the name of the cluster; empty if it has no name
      * @param brokerIds of the present brokers; any thread may ask
      */
-    Registry add(LiveNodes live, Map<String, String> config, Supplier<List<Integer>> brokerIds);
+    Registry add(LiveNodes live, String cluster, Map<String, String> config, Supplier<List<Integer>> brokerIds);
 }

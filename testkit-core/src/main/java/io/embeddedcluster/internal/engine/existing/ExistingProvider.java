@@ -63,6 +63,10 @@ public final class ExistingProvider implements EngineProvider {
             throw new IllegalArgumentException("zones: " + plan.zones() + " (expected: none, because engine " + NAME
                     + " does not configure the servers)");
         }
+        if (!plan.name().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "name: " + plan.name() + " (expected: no name, because engine " + NAME + " has only one cluster)");
+        }
         if (!plan.brokerConfig().isEmpty() || !plan.quorumConfig().isEmpty()) {
             throw new IllegalArgumentException(
                     "brokerConfig: " + ShownConfigs.all(plan.brokerConfig()) + ", quorumConfig: "

@@ -1,8 +1,10 @@
 package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.internal.config.ShownConfigs;
+import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.BrokerConfigs;
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.stream.IntStream;
 /**
  * The settings of a cluster.
  *
+ * @param name tells the cluster from other Kafka clusters of a test; empty for no name
  * @param brokers number of brokers, 0 to {@value #MAX_BROKERS}
  * @param firstBrokerId node id of the first broker, 0 to {@value #MAX_FIRST_BROKER_ID}; the other brokers have the next ids
  * @param quorum number of voting quorum nodes, 1 to {@value #MAX_QUORUM}; 0 if the quorum is outside of this cluster
@@ -31,6 +34,7 @@ import java.util.stream.IntStream;
  * @param quorumPortBase quorum node n listens on port base + n; 0 for random ports
  */
 public record ClusterPlan(
+        String name,
         int brokers,
         int firstBrokerId,
         int quorum,
@@ -89,12 +93,21 @@ public record ClusterPlan(
         quorumConfig = Collections.unmodifiableMap(new LinkedHashMap<>(quorumConfig));
     }
 
+    /** {@return Kafka's cluster id} The clusters of one test have the same seed, but different names. */
+    public String clusterId(long actualSeed) {
+        return Uuid.random(new RandomStreams(actualSeed).stream(name + "cluster-id"))
+                .toString();
+    }
+
     /**
      * Checks all settings.
      *
      * @throws IllegalArgumentException if a value is not allowed; the message has the value and what is expected
      */
     void requireValid() {
+        if (!name.matches("([a-z][a-z0-9]*(-[a-z0-9]+)*)?")) {
+            throw new IllegalArgumentException("name: \"" + name + "\" (expected: a word in lower case, such as east)");
+        }
         requireRange("brokers", brokers, 0, MAX_BROKERS);
         requireRange("firstBrokerId", firstBrokerId, 0, MAX_FIRST_BROKER_ID);
         requireRange("observers", observers, 0, MAX_OBSERVERS);

@@ -22,6 +22,11 @@ import java.util.Optional;
  */
 public interface KafkaEngine extends Engine {
 
+    /** {@return the name that the test has given to the cluster; empty for no name} */
+    default String clusterName() {
+        return "";
+    }
+
     /** {@return all brokers, sorted by node id, including the brokers that the test has added; each call returns the same controls} */
     List<NodeControl> brokers();
 

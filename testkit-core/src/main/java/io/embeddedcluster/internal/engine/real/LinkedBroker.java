@@ -32,7 +32,8 @@ public final class LinkedBroker {
 
     /** {@return the relay of the link's node} */
     public ClientRelay relay(Host host) {
-        RelayedExchanges exchanges = new RelayedExchanges(host, new NodeObserver(host, List.of()), new RelayedTopics());
+        RelayedExchanges exchanges =
+                new RelayedExchanges(host, new NodeObserver(host, List.of()), new RelayedTopics(""));
         return ClientRelay.of(host, peer -> new BrokerConversation(exchanges, peer, this::learn));
     }
 

@@ -55,6 +55,7 @@ final class RealKafkaEngine extends AdminEngine {
             EngineCapability.QUORUM_ROLES);
 
     private final String name;
+    private final String clusterName;
     private final Set<Capability> capabilities;
     private final String outsideQuorum;
     private final ServerProcesses servers;
@@ -73,6 +74,7 @@ final class RealKafkaEngine extends AdminEngine {
                 new BrokerAdmin(Map.of("bootstrap.servers", servers.engineAddresses()), false),
                 new FileReplicas(servers));
         this.name = name;
+        this.clusterName = plan.name();
         this.capabilities = plan.isQuorumOutside() ? capabilitiesOnZooKeeper() : capabilitiesOnThisMachine();
         this.outsideQuorum = plan.quorumConnectString();
         this.servers = servers;
@@ -148,6 +150,11 @@ final class RealKafkaEngine extends AdminEngine {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public String clusterName() {
+        return clusterName;
     }
 
     @Override

@@ -27,6 +27,7 @@ final class RelayedTopics {
     /** A real broker keeps as many fetch sessions. */
     private static final int MOST_SESSIONS = 1_000;
 
+    private final String cluster;
     private final Map<Uuid, String> names = new TreeMap<>();
     private final Map<String, Uuid> ids = new TreeMap<>();
     private final Map<List<Object>, Integer> leaderEpochs = new LinkedHashMap<>();
@@ -36,6 +37,11 @@ final class RelayedTopics {
             return size() > MOST_SESSIONS;
         }
     };
+
+    /** @param cluster the name of the cluster; empty if it has no name */
+    RelayedTopics(String cluster) {
+        this.cluster = cluster;
+    }
 
     Optional<String> name(Uuid id) {
         return Optional.ofNullable(names.get(id));
@@ -62,7 +68,7 @@ final class RelayedTopics {
                                 List.of(
                                         topic.topicId(),
                                         partition.partitionIndex(),
-                                        NodeName.of("broker", partition.leaderId())),
+                                        NodeName.of(cluster, "broker", partition.leaderId())),
                                 partition.leaderEpoch(),
                                 Math::max));
             }

@@ -10,10 +10,8 @@ import io.embeddedcluster.internal.engine.real.ServerAddress.Ports;
 import io.embeddedcluster.internal.engine.real.ServerConfigs.Server;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
-import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.judge.check.AcknowledgementLedger;
-import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +39,7 @@ final class ServerProcesses implements AutoCloseable {
     private final ChildProcesses children;
     private final AcknowledgementLedger ledger = new AcknowledgementLedger();
     private final AcknowledgementLedger ofAnyAcks = AcknowledgementLedger.ofAnyAcks();
-    private final RelayedTopics topics = new RelayedTopics();
+    private final RelayedTopics topics;
     private final ControllerNews news = new ControllerNews();
     private final List<NodeSlot<ServerNode>> brokers = new CopyOnWriteArrayList<>();
     private final List<NodeSlot<ServerNode>> controllers = new CopyOnWriteArrayList<>();
@@ -51,8 +49,8 @@ final class ServerProcesses implements AutoCloseable {
         this.plan = plan;
         this.code = code;
         this.configs = new ServerConfigs(plan); // checks all configs before anything starts
-        this.clusterId =
-                Uuid.random(new RandomStreams(seed).stream("cluster-id")).toString();
+        this.clusterId = plan.clusterId(seed);
+        this.topics = new RelayedTopics(plan.name());
         this.processes = new ProcessNodes(seed, KafkaMain.class, PasswordFileHandler.class);
         this.children = processes.children();
         this.live = processes.live();
@@ -72,9 +70,9 @@ final class ServerProcesses implements AutoCloseable {
 
     private void boot() {
         Map<Integer, NodeName> nodes = new TreeMap<>();
-        plan.brokerIds().forEach(id -> nodes.put(id, NodeName.of("broker", id)));
+        plan.brokerIds().forEach(id -> nodes.put(id, NodeName.of(plan.name(), "broker", id)));
         for (int id = 1; id <= plan.quorum(); id++) {
-            nodes.put(ServerConfigs.controllerId(id), NodeName.of("quorum", id));
+            nodes.put(ServerConfigs.controllerId(id), NodeName.of(plan.name(), "quorum", id));
         }
         PeerConnections peers = new PeerConnections(nodes);
         plan.brokerIds().forEach(id -> addBroker(id, peers));
@@ -86,7 +84,7 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     private void addBroker(int id, PeerConnections peers) {
-        NodeName name = NodeName.of("broker", id);
+        NodeName name = NodeName.of(plan.name(), "broker", id);
         NodeSlot<ServerNode> slot = slot(name, plan.brokerPortBase(), id);
         brokers.add(slot);
         if (plan.access().needsTls()) {
@@ -100,7 +98,7 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     private void addController(int id, PeerConnections peers) {
-        NodeName name = NodeName.of("quorum", id);
+        NodeName name = NodeName.of(plan.name(), "quorum", id);
         controllers.add(slot(name, plan.quorumPortBase(), id));
         Ports only = ports(name, live.openProgramPort(peers));
         servers.add(new Server(name.value(), id, true, new ServerAddress(only, only, only), disk(name.value())));

@@ -70,6 +70,11 @@ final class KafkaAdapter extends SystemAdapter {
     }
 
     @Override
+    public String keyPrefix() {
+        return engine.clusterName().isEmpty() ? "" : engine.clusterName() + ".";
+    }
+
+    @Override
     public boolean hasTls() {
         return !nodes.brokers().isEmpty()
                 && engine.listeners().get(0).protocol().endsWith("SSL");

@@ -49,7 +49,7 @@ public final class BrokerConnection implements StreamHandler {
         this.clientId = clientId;
         this.responseTimeout = responseTimeout;
         this.onLost = onLost;
-        stream = host.network().connect(BrokerName.of(broker), this);
+        stream = host.network().connect(BrokerName.beside(host.name(), broker), this);
     }
 
     /**

@@ -10,12 +10,12 @@ public final class EnsembleMembership {
 
     private EnsembleMembership() {}
 
-    /** {@return the members of a configuration} */
-    public static Membership of(EnsembleConfig config) {
-        return new Membership(names(config.participants()), names(config.observers()));
+    /** {@return the members of a configuration, as a node of the ensemble calls them} */
+    public static Membership of(EnsembleConfig config, NodeName self) {
+        return new Membership(names(config.participants(), self), names(config.observers(), self));
     }
 
-    private static List<NodeName> names(List<Integer> ids) {
-        return ids.stream().map(QuorumName::of).toList();
+    private static List<NodeName> names(List<Integer> ids, NodeName self) {
+        return ids.stream().map(id -> QuorumName.beside(self, id)).toList();
     }
 }

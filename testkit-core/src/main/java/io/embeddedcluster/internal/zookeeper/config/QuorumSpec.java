@@ -47,9 +47,9 @@ public record QuorumSpec(
     }
 
     /** Returns the default settings of a server in an ensemble with these members. The server need not be one of them. */
-    public static QuorumSpec of(int serverId, List<EnsembleMember> members) {
-        NodeName self = QuorumName.of(serverId);
-        RaftSpec raft = RaftSpec.of(self, EnsembleMembership.of(EnsembleConfig.initial(members)));
+    public static QuorumSpec of(String cluster, int serverId, List<EnsembleMember> members) {
+        NodeName self = QuorumName.of(cluster, serverId);
+        RaftSpec raft = RaftSpec.of(self, EnsembleMembership.of(EnsembleConfig.initial(members), self));
         return new QuorumSpec(serverId, self, members, QuorumConfig.DEFAULTS, raft, true);
     }
 

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper.replicated;
 
+import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.raft.Membership;
 import io.embeddedcluster.internal.raft.RaftNode;
 import io.embeddedcluster.internal.zookeeper.config.EnsembleMembership;
@@ -20,12 +21,14 @@ public final class Reconfigurations {
 
     private final ReplicatedState state;
     private final RaftNode raft;
+    private final NodeName self;
     private final OperationRules rules;
     private boolean isWaiting;
 
-    public Reconfigurations(ReplicatedState state, RaftNode raft, OperationRules rules) {
+    public Reconfigurations(ReplicatedState state, RaftNode raft, NodeName self, OperationRules rules) {
         this.state = state;
         this.raft = raft;
+        this.self = self;
         this.rules = rules;
     }
 
@@ -62,7 +65,7 @@ public final class Reconfigurations {
         if (next == null || state.refusal(command.session(), entry.forwarderId()) != null) {
             return raft.propose(bytes);
         }
-        Membership membership = EnsembleMembership.of(next);
+        Membership membership = EnsembleMembership.of(next, self);
         if (!raft.isReadyFor(membership)) {
             return raft.propose(refused(entry, ZkErrorCode.NEW_CONFIG_NO_QUORUM));
         }

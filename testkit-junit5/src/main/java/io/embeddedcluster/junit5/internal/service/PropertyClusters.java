@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.junit.ClusterSystem;
 import io.embeddedcluster.internal.junit.InheritedAnnotation;
 import io.embeddedcluster.internal.junit.cluster.StoredCluster;
 import io.embeddedcluster.junit5.EmbeddedCluster;
+import io.embeddedcluster.junit5.EmbeddedClusters;
 import io.embeddedcluster.junit5.RequiresCapability;
 import io.embeddedcluster.junit5.internal.KafkaClusterSpec;
 import io.embeddedcluster.junit5.internal.MissingCapabilities;
@@ -36,6 +37,7 @@ import net.jqwik.api.lifecycle.SkipExecutionHook;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -166,6 +168,11 @@ public final class PropertyClusters
     private record Declaration(Object owner, KafkaClusterSpec spec) {
 
         static Optional<Declaration> find(LifecycleContext context) {
+            if (places(context).stream()
+                    .anyMatch(place -> AnnotationSupport.isAnnotated(place, EmbeddedClusters.class))) {
+                throw new ExtensionConfigurationException(
+                        context.label() + ": a property of jqwik has one cluster (expected: one @EmbeddedCluster)");
+            }
             List<AnnotatedElement> places = places(context).stream()
                     .dropWhile(place -> !AnnotationSupport.isAnnotated(place, EmbeddedCluster.class))
                     .toList();

@@ -100,9 +100,7 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
     private Map<String, Long> seeds(JoinedWorld world) {
         Map<String, Long> seeds = new LinkedHashMap<>();
         for (int i = 0; i < declarations.size(); i++) {
-            seeds.put(
-                    declarations.get(i).annotation().getSimpleName(),
-                    world.clusters().get(i).seed());
+            seeds.put(declarations.get(i).label(), world.clusters().get(i).seed());
         }
         return seeds;
     }
@@ -117,8 +115,8 @@ final class Shrinking implements TestExecutionExceptionHandler, LifecycleMethodE
         if (failed == null) {
             return;
         }
-        declarations.forEach(declaration -> declaration.giveEachRunANewCluster(
-                failed.seeds().getOrDefault(declaration.annotation().getSimpleName(), 0L)));
+        declarations.forEach(declaration ->
+                declaration.giveEachRunANewCluster(failed.seeds().getOrDefault(declaration.label(), 0L)));
         Shrinker.Test test = (candidate, timeLeft) -> failsAgain(failed, candidate, timeLeft, junit);
         String text;
         try {

@@ -40,10 +40,10 @@ final class EmbeddedRegistry implements Registry {
     private final NodeControl control;
     private volatile RecordDecoder decoder = new RecordDecoder();
 
-    EmbeddedRegistry(LiveNodes live, RegistryConfig config, Supplier<List<Integer>> brokerIds) {
+    EmbeddedRegistry(LiveNodes live, String cluster, RegistryConfig config, Supplier<List<Integer>> brokerIds) {
         this.config = config;
         slot = live.add(
-                NodeName.of("registry", 1),
+                NodeName.of(cluster, "registry", 1),
                 config.port(),
                 new DiskPolicy(DiskSpace.unlimited(), false),
                 host -> new RegistryNode(host, config, brokerIds, decoder::learn));

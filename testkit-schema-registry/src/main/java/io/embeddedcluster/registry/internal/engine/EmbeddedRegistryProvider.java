@@ -24,7 +24,7 @@ public final class EmbeddedRegistryProvider implements RegistryProvider {
     }
 
     @Override
-    public Registry add(LiveNodes live, Map<String, String> config, Supplier<List<Integer>> brokerIds) {
-        return new EmbeddedRegistry(live, RegistryConfig.of(config), brokerIds);
+    public Registry add(LiveNodes live, String cluster, Map<String, String> config, Supplier<List<Integer>> brokerIds) {
+        return new EmbeddedRegistry(live, cluster, RegistryConfig.of(config), brokerIds);
     }
 }

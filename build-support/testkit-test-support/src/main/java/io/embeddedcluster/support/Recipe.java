@@ -1,4 +1,4 @@
-package io.embeddedcluster.recipes;
+package io.embeddedcluster.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -10,17 +10,27 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.assertj.core.util.Throwables;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** A page of {@code docs/recipes}. It shows a test, a {@code diff} that breaks this test, and the output of the broken test. */
-record Recipe(Path page) {
+public record Recipe(Path page) {
 
-    static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
+    private static final Path REPOSITORY = Stream.iterate(
+                    Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+            .filter(folder -> Files.isDirectory(folder.resolve("docs/recipes")))
+            .findFirst()
+            .orElseThrow();
+
+    /** The folder with the pages of all recipes. */
+    public static final Path FOLDER = REPOSITORY.resolve("docs/recipes");
 
     private static final Pattern TEST_FILE = Pattern.compile("<!-- region: (\\S+)#");
     private static final Pattern DIFF = Pattern.compile("```diff\n(.*?)```", Pattern.DOTALL);
@@ -29,16 +39,24 @@ record Recipe(Path page) {
     /** A piece of the test, and the lines that replace this piece. */
     private static final Pattern CHANGE = Pattern.compile("^- (.*)\n((?:\\+ .*\n)*)", Pattern.MULTILINE);
 
+    /** Breaks the test as the page says, compiles it into a folder, and checks that it fails with the output of the page. */
+    public void assertBrokenTestFailsAsShown(Path folder) throws IOException, ClassNotFoundException {
+        Optional<Throwable> failure = runBrokenTest(folder);
+
+        assertThat(failure).as("failure of the broken test of %s", this).isPresent();
+        assertThat(Throwables.getStackTrace(failure.orElseThrow())).containsSubsequence(shownOutput());
+    }
+
     /** {@return the pieces of the output that the page shows; {@code …} stands for omitted text} */
-    List<String> shownOutput() throws IOException {
+    private List<String> shownOutput() throws IOException {
         return List.of(first(OUTPUT).strip().split("\\s*[…\n][…\\s]*"));
     }
 
     /** Compiles the broken test into a folder, and runs it. {@return its first failure} */
-    Optional<Throwable> runBrokenTest(Path folder) throws IOException, ClassNotFoundException {
+    private Optional<Throwable> runBrokenTest(Path folder) throws IOException, ClassNotFoundException {
         Path file = REPOSITORY.resolve(first(TEST_FILE));
         String source = broken(Files.readString(file));
-        compile(Files.writeString(folder.resolve(file.getFileName()), source));
+        compile(Files.writeString(folder.resolve(file.getFileName()), source), folder);
 
         Thread thread = Thread.currentThread();
         ClassLoader previous = thread.getContextClassLoader();
@@ -70,11 +88,9 @@ record Recipe(Path page) {
         return broken;
     }
 
-    private static void compile(Path source) {
+    private static void compile(Path source, Path folder) {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        String[] arguments = {
-            "-proc:none", "-encoding", "UTF-8", "-d", source.getParent().toString(), source.toString()
-        };
+        String[] arguments = {"-proc:none", "-encoding", "UTF-8", "-d", folder.toString(), source.toString()};
         int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments);
         assertThat(status)
                 .as("status of the compiler, which has printed: %s", errors)

@@ -14,14 +14,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the connections of one start of an instance on to the nodes, and replaces the addresses in their responses. So the clients of the instance
- * never learn another way. The clients of an earlier start still know its ports, and get a reset there.
+ * Passes connections on to the nodes, and replaces the addresses in their responses. So the clients of an instance, or of a link between two
+ * clusters, never learn another way. The clients of an earlier start of an instance still know its ports, and get a reset there.
+ *
+ * @param whenOpened gets the name of a node and the peer that this node sees, and returns the action for the end of the connection
  */
-record InstanceNode(Host host, Incarnation incarnation, Callers callers) implements NodeProgram {
+public record RouteNode(Host host, List<Route> routes, BiFunction<String, String, Runnable> whenOpened)
+        implements NodeProgram {
 
     @Override
     public void start() {
@@ -34,7 +38,7 @@ record InstanceNode(Host host, Incarnation incarnation, Callers callers) impleme
     }
 
     private StreamHandler accept(Stream client) {
-        Optional<Route> way = incarnation.routes().stream()
+        Optional<Route> way = routes.stream()
                 .filter(route -> client.localAddress().endsWith(":" + route.port()))
                 .findFirst();
         if (way.isEmpty()) {
@@ -65,7 +69,7 @@ record InstanceNode(Host host, Incarnation incarnation, Callers callers) impleme
             ClientAddresses addresses = route.member().addresses();
             this.translator = addresses.hasTls()
                     ? Optional.empty()
-                    : addresses.translator(route.node().name(), incarnation.ports());
+                    : addresses.translator(route.node().name(), Route.portsOf(routes));
         }
 
         StreamHandler join() {
@@ -96,7 +100,7 @@ record InstanceNode(Host host, Incarnation incarnation, Callers callers) impleme
             public void onOpen() {
                 String address = Objects.requireNonNull(server).localAddress();
                 List<Runnable> removals = List.of(
-                        callers.add(route.node().name(), "client " + address, incarnation),
+                        whenOpened.apply(route.node().name(), "client " + address),
                         RelayedPorts.add(HostPort.portOf(address), HostPort.portOf(client.peer())));
                 forgetting = () -> removals.forEach(Runnable::run);
                 super.onOpen();
