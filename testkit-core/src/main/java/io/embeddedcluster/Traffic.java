@@ -12,9 +12,11 @@ import io.embeddedcluster.internal.traffic.Position;
 import io.embeddedcluster.internal.traffic.Reader;
 import io.embeddedcluster.internal.traffic.Sender;
 import io.embeddedcluster.internal.traffic.TopicLog;
+import io.embeddedcluster.internal.traffic.TrafficConfigs;
 import io.embeddedcluster.internal.traffic.Verdict;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -41,6 +43,8 @@ public final class Traffic implements AutoCloseable {
     /** If the consumer gets no further record for so long, the log decides. With {@code acks=0}, a record is still on its way for a moment. */
     private static final Duration QUIET = Duration.ofMillis(500);
 
+    private static final Duration LONGEST_REQUEST_TIMEOUT = Duration.ofMinutes(1);
+
     record Spec(
             TrafficTopic written,
             TrafficTopic read,
@@ -50,6 +54,13 @@ public final class Traffic implements AutoCloseable {
 
         boolean readsCopies() {
             return !read.equals(written);
+        }
+
+        /** {@return the longer timeout of both clients, up to a limit} */
+        Duration requestTimeout() {
+            Duration longer = Collections.max(List.of(
+                    TrafficConfigs.requestTimeout(producerConfig), TrafficConfigs.requestTimeout(consumerConfig)));
+            return Collections.min(List.of(longer, LONGEST_REQUEST_TIMEOUT));
         }
     }
 
@@ -73,7 +84,7 @@ public final class Traffic implements AutoCloseable {
                 written.cluster().topic(written.name()).partitions().size());
         Map<String, Object> producerConfig = written.configs(numbering).producer(spec.producerConfig());
         Map<Integer, Long> startOffsets = read.awaitEndOffsets();
-        this.ledger = new Ledger(numbering, written.name(), read.name(), engine.journal());
+        this.ledger = new Ledger(numbering, written.label(), read.label(), engine.journal());
         IntSupplier partitionCount = spec.readsCopies() ? startOffsets::size : ledger::partitionCount;
         this.reader = new Reader(
                 new Reader.Source(read.name(), startOffsets, partitionCount),
@@ -106,29 +117,31 @@ public final class Traffic implements AutoCloseable {
             sender.refusal().ifPresent(refusal -> {
                 throw new ClusterStateException(this + ": the producer cannot send: " + refusal, refusal);
             });
-            return ledger.partitionsWithoutProgress(0).isEmpty();
+            return hasProgress(0);
         });
     }
 
     /**
-     * Waits up to 30 seconds until each partition has a record that was sent after this call, was acknowledged, and was read.
+     * Waits until each partition has a record that was sent after this call, was acknowledged, and was read. The deadline is 30 seconds. If
+     * all partitions have leaders then, the clients get twice their {@code request.timeout.ms} more, to give up a silent broker.
      *
      * @throws ClusterStateException if a partition stands still, or if an exception has ended the consumer
      * @throws IllegalStateException if the traffic has ended
      */
     public void awaitProgress() {
-        awaitProgressWithin(engine.waitLimit());
+        int next = ledger.sentCount();
+        awaitClients(() -> progressOf(next), () -> hasProgress(next));
     }
 
-    /** As {@link #awaitProgress}, with another deadline in real time. */
+    /** As {@link #awaitProgress}, with a fixed deadline in real time. */
     public void awaitProgressWithin(Duration timeout) {
         Durations.requirePositive("timeout", timeout);
-        requireRunning();
         int next = ledger.sentCount();
-        await(
-                timeout,
-                () -> progressOf(next),
-                () -> ledger.partitionsWithoutProgress(next).isEmpty());
+        await(timeout, () -> progressOf(next), () -> hasProgress(next));
+    }
+
+    private boolean hasProgress(int firstNumber) {
+        return ledger.partitionsWithoutProgress(firstNumber).isEmpty();
     }
 
     private String progressOf(int firstNumber) {
@@ -139,7 +152,7 @@ public final class Traffic implements AutoCloseable {
 
     /**
      * Stops sending, waits for the records on their way, compares them with the logs of the leaders, and closes the clients. Each wait
-     * lasts up to 30 seconds. A second call returns the same report.
+     * has the deadline of {@link #awaitProgress}. A second call returns the same report.
      *
      * @throws ClusterStateException if the fate of some records stays open, for example because their partition has no leader
      * @throws IllegalStateException if the traffic was closed without a report
@@ -158,15 +171,13 @@ public final class Traffic implements AutoCloseable {
     }
 
     private TrafficReport finish() {
-        await(
-                engine.waitLimit(),
+        awaitClients(
                 () -> "the producer has an answer for its last " + ledger.pendingCount() + " records",
                 () -> ledger.pendingCount() == 0);
         awaitReadsWhileTheyCome();
         TopicLog log = spec.read().awaitLog(numbering);
         List<Position> unread = ledger.unreadIn(log);
-        await(
-                engine.waitLimit(),
+        awaitClients(
                 () -> "the consumer has reached the end of topic " + spec.read().name(),
                 () -> unread.stream().allMatch(reader::isBeyond));
         spec.written().leaders().forEach(sender::noteLeader); // the producer may not know the last election yet
@@ -186,16 +197,34 @@ public final class Traffic implements AutoCloseable {
         }
     }
 
+    /** A client can wait for a paused leader, and then ask the same broker for the new leader. */
+    private void awaitClients(Supplier<String> what, BooleanSupplier condition) {
+        Duration limit = engine.waitLimit();
+        if (holdsWithin(limit, condition)) {
+            return;
+        }
+        Duration more = spec.written().hasLeaders() && spec.read().hasLeaders()
+                ? spec.requestTimeout().multipliedBy(2)
+                : Duration.ZERO;
+        if (!holdsWithin(more, condition)) {
+            throw inVain(limit.plus(more), what.get());
+        }
+    }
+
     private void await(Duration timeout, Supplier<String> what, BooleanSupplier condition) {
         if (!holdsWithin(timeout, condition)) {
-            throw new ClusterStateException(
-                    "waited " + DurationText.of(timeout) + " until " + what.get() + ", in vain\n" + this + "\n"
-                            + sender.lastFailure()
-                                    .map(failure -> "last exception of the producer: " + failure + "\n")
-                                    .orElse("")
-                            + spec.written().cluster().describe(),
-                    new DeadlineException());
+            throw inVain(timeout, what.get());
         }
+    }
+
+    private ClusterStateException inVain(Duration timeout, String what) {
+        return new ClusterStateException(
+                "waited " + DurationText.of(timeout) + " until " + what + ", in vain\n" + this + "\n"
+                        + sender.lastFailure()
+                                .map(failure -> "last exception of the producer: " + failure + "\n")
+                                .orElse("")
+                        + spec.written().cluster().describe(),
+                new DeadlineException());
     }
 
     private boolean holdsWithin(Duration timeout, BooleanSupplier condition) {

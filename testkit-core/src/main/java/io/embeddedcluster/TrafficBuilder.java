@@ -80,7 +80,7 @@ public final class TrafficBuilder {
     }
 
     /**
-     * Starts the producer and the consumer, and waits as {@link Traffic#awaitProgress} does. So a traffic has always sent something.
+     * Starts the producer and the consumer, and waits up to 30 seconds for a record of each partition. So a traffic has always sent something.
      *
      * @throws IllegalArgumentException if a client refuses a config
      * @throws IllegalStateException if the class path lacks {@code kafka-clients}

@@ -30,7 +30,7 @@ public final class TrafficCheck {
         this.markUsed = markUsed;
     }
 
-    /** Checks that the consumer has read each acknowledged record, and that no leader has lost it since. Retention is no loss. */
+    /** Checks that the consumer has read each acknowledged record, and that no leader has lost it since. Compaction is no loss. */
     public TrafficCheck nothingLost() {
         return require(facts.lost(), facts.promises().mayLose(), "lost");
     }

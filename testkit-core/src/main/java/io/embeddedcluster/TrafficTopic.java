@@ -20,6 +20,11 @@ record TrafficTopic(Cluster cluster, KafkaEngine engine, String name) {
         TopicView unusedIfItExists = cluster.topic(name);
     }
 
+    /** {@return the name for the page, where two clusters can have the same topic} */
+    String label() {
+        return (engine.clusterName() + " " + name).strip();
+    }
+
     TrafficConfigs configs(Numbering numbering) {
         return new TrafficConfigs(
                 TrafficConfigs.copyOf(cluster.clientProperties()),
@@ -27,6 +32,14 @@ record TrafficTopic(Cluster cluster, KafkaEngine engine, String name) {
                         .flatMap(listener -> listener.addresses().stream())
                         .collect(Collectors.toSet()),
                 numbering.name());
+    }
+
+    boolean hasLeaders() {
+        return cluster.topicViews()
+                .ifAnswered(name)
+                .filter(view -> view.partitions().stream()
+                        .allMatch(partition -> partition.livingLeader().isPresent()))
+                .isPresent();
     }
 
     /** {@return the node id of the leader of each partition that has a leader} */
@@ -70,10 +83,28 @@ record TrafficTopic(Cluster cluster, KafkaEngine engine, String name) {
 
     /** Waits as {@link #awaitEndOffsets} does, and reads the logs. */
     TopicLog awaitLog(Numbering numbering) {
-        TopicLog log = new TopicLog(numbering, awaitEndOffsets());
-        for (CommittedRecord record : cluster.records(name)) {
+        Map<Integer, Long> endOffsets = awaitEndOffsets();
+        List<CommittedRecord> records = cluster.records(name);
+        Map<Integer, Long> startOffsets = startOffsets(); // after the records, because retention goes on
+        Map<Integer, TopicLog.Range> ranges = new HashMap<>();
+        endOffsets.forEach((partition, end) ->
+                ranges.put(partition, new TopicLog.Range(startOffsets.getOrDefault(partition, 0L), end)));
+        TopicLog log = new TopicLog(numbering, ranges);
+        for (CommittedRecord record : records) {
             log.add(record.valueText().orElse(null), new Position(record.partition(), record.offset()));
         }
         return log;
+    }
+
+    private Map<Integer, Long> startOffsets() {
+        Map<Integer, Long> starts = new HashMap<>();
+        for (Broker broker : cluster.brokers()) {
+            engine.topics().replicas(broker.id(), name).forEach((partition, replica) -> {
+                if (replica.leads().isPresent()) {
+                    starts.merge(partition, replica.logStartOffset(), Math::max);
+                }
+            });
+        }
+        return starts;
     }
 }

@@ -6,15 +6,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.check.CheckFailedError;
 import io.embeddedcluster.fault.KafkaRequest;
+import io.embeddedcluster.internal.world.JoinedWorld;
 import io.embeddedcluster.world.ClusterStateException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
+@Timeout(180)
 class TrafficTest {
 
     private final Cluster cluster = Cluster.builder()
@@ -39,6 +49,64 @@ class TrafficTest {
             assertThat(report.longestPauses()).containsOnlyKeys(0, 1, 2);
             assertThat(traffic.stop()).isSameAs(report);
             assertThatThrownBy(traffic::awaitProgress).hasMessageContaining("the traffic has ended");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void clientsGetTheTimeToGiveUpAPausedLeader() {
+        try (Traffic traffic = cluster.traffic("orders").recordsPerSecond(50).start()) {
+            cluster.leaderOf("orders", 0).pause();
+            traffic.awaitProgress();
+            TrafficReport report = traffic.stop();
+
+            report.check().nothingLost().nothingDoubled().inOrderPerKey();
+            assertThat(report.longestPause()).isGreaterThan(Duration.ofSeconds(20));
+        }
+    }
+
+    @Test
+    void pageHasTheRatesOfTheTraffic() {
+        try (Traffic traffic = cluster.traffic("orders").start();
+                JoinedWorld world = new JoinedWorld(List.of(cluster), List.of())) {
+            int count = traffic.stop().acknowledgedCount();
+
+            assertThat(world.timeline().rates())
+                    .map(rate -> rate.name() + " "
+                            + rate.counts().stream().mapToInt(each -> each).sum())
+                    .containsExactly("orders: acknowledged " + count, "orders: read " + count);
+        }
+    }
+
+    @Test
+    void copiesAreJudgedInPlaceOfTheRecords() {
+        cluster.createTopic(TopicSpec.of("copies", 1, 1));
+        try (var consumer = new KafkaConsumer<>(
+                        cluster.clientProperties(), new StringDeserializer(), new StringDeserializer());
+                var producer = new KafkaProducer<>(
+                        cluster.clientProperties(), new StringSerializer(), new StringSerializer())) {
+            consumer.assign(List.of(0, 1, 2).stream()
+                    .map(each -> new TopicPartition("orders", each))
+                    .toList());
+            consumer.seekToBeginning(List.of());
+            CompletableFuture<TrafficReport> report = CompletableFuture.supplyAsync(
+                    () -> cluster.traffic("orders")
+                            .readFrom(cluster, "copies")
+                            .start()
+                            .stop(),
+                    Thread::startVirtualThread);
+            cluster.await().until("the traffic has ended", () -> {
+                for (var record : consumer.poll(Duration.ofMillis(10))) {
+                    for (int count = record.value().endsWith(" 1") ? 2 : 1; count > 0; count--) {
+                        var unusedFuture = producer.send(new ProducerRecord<>("copies", record.key(), record.value()));
+                    }
+                }
+                producer.flush();
+                return report.isDone();
+            });
+
+            assertThatThrownBy(report.join().check().nothingLost().inOrderPerKey()::nothingDoubled)
+                    .hasMessageStartingWith("doubled-record: copies-0: 1 record written more than once: 1.");
         }
     }
 

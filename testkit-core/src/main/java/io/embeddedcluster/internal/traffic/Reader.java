@@ -83,7 +83,7 @@ public final class Reader implements AutoCloseable {
             ledger.read(record.value(), new Position(record.partition(), record.offset()));
         }
         if (commitsByHand && !records.isEmpty()) {
-            consumer.commitAsync();
+            consumer.commitAsync((offsets, failure) -> {}); // the next commit replaces a failed commit
         }
         consumer.assignment().forEach(this::notePosition);
     }

@@ -11,19 +11,24 @@ import org.jspecify.annotations.Nullable;
 /** The records that the leaders of a topic have at the end of a traffic. Threading: one thread. */
 public final class TopicLog {
 
+    /**
+     * The offsets that a partition has.
+     *
+     * @param endOffset exclusive
+     */
+    public record Range(long startOffset, long endOffset) {}
+
+    private static final Range EMPTY = new Range(0, 0);
+
     private final Numbering numbering;
-    private final Map<Integer, Long> endOffsets;
+    private final Map<Integer, Range> ranges;
     private final Map<Integer, List<Position>> positions = new HashMap<>();
     private final Set<Position> taken = new HashSet<>();
 
-    /**
-     * Begins without records.
-     *
-     * @param endOffsets the exclusive end of each partition
-     */
-    public TopicLog(Numbering numbering, Map<Integer, Long> endOffsets) {
+    /** Begins without records. The key of a range is its partition. */
+    public TopicLog(Numbering numbering, Map<Integer, Range> ranges) {
         this.numbering = numbering;
-        this.endOffsets = Map.copyOf(endOffsets);
+        this.ranges = Map.copyOf(ranges);
     }
 
     /** Adds a record of any producer. */
@@ -40,10 +45,18 @@ public final class TopicLog {
         return positions.getOrDefault(number, List.of());
     }
 
-    /** Retention and compaction leave an offset empty. After a truncation, the offset lies beyond the end or has another record. */
-    boolean hasCleanedUp(Position position) {
+    /** {@return whether retention or an administrator has deleted an offset} */
+    boolean hasDeleted(Position position) {
         return position.offset() >= 0
-                && position.offset() < endOffsets.getOrDefault(position.partition(), 0L)
+                && position.offset()
+                        < ranges.getOrDefault(position.partition(), EMPTY).startOffset();
+    }
+
+    /** Compaction leaves an offset empty. After a truncation, the offset lies beyond the end or has another record. */
+    boolean hasCompacted(Position position) {
+        Range range = ranges.getOrDefault(position.partition(), EMPTY);
+        return position.offset() >= range.startOffset()
+                && position.offset() < range.endOffset()
                 && !taken.contains(position);
     }
 }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.traffic;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ public record TrafficConfigs(Map<String, Object> cluster, Set<String> addresses,
     public static final Map<String, Object> SAFE_CONSUMER =
             Map.of("auto.offset.reset", "earliest", "isolation.level", "read_committed");
 
+    private static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final String SERVERS = "bootstrap.servers";
     private static final String SERDES = "org.apache.kafka.common.serialization.";
 
@@ -33,6 +35,14 @@ public record TrafficConfigs(Map<String, Object> cluster, Set<String> addresses,
         }
         configs.forEach((key, value) -> copy.put(String.valueOf(key), value));
         return copy;
+    }
+
+    /** {@return how long a client waits for a silent broker} The client must have accepted these configs. */
+    public static Duration requestTimeout(Map<String, Object> configs) {
+        Object millis = configs.get("request.timeout.ms");
+        return millis == null
+                ? DEFAULT_REQUEST_TIMEOUT
+                : Duration.ofMillis(Long.parseLong(millis.toString().strip()));
     }
 
     /**

@@ -94,7 +94,9 @@ public final class Verdict {
     private String whyLost(Fate fate, Position acknowledged) {
         boolean isInLog = !log.positionsOf(fate.number()).isEmpty();
         if (fate.read() != null) {
-            return isInLog || log.hasCleanedUp(fate.read()) ? "" : "gone from the log after the consumer's read";
+            return isInLog || log.hasDeleted(fate.read()) || log.hasCompacted(fate.read())
+                    ? ""
+                    : "gone from the log after the consumer's read";
         }
         if (isInLog) {
             return "skipped by the consumer";
@@ -102,8 +104,11 @@ public final class Verdict {
         if (!read.equals(written)) {
             return "never copied to " + read;
         }
-        return log.hasCleanedUp(acknowledged)
-                ? "deleted by retention or compaction before the consumer's read"
+        if (log.hasCompacted(acknowledged)) {
+            return ""; // a compacted topic promises only the last record of a key
+        }
+        return log.hasDeleted(acknowledged)
+                ? "deleted by retention before the consumer's read"
                 : "not in the log, and never read";
     }
 

@@ -34,7 +34,11 @@ class VerdictTest {
 
     /** @param numbers the record at each offset; -1 for an empty offset */
     private Verdict withLog(int... numbers) {
-        TopicLog log = new TopicLog(numbering, Map.of(0, (long) numbers.length));
+        return withLogFrom(0, numbers);
+    }
+
+    private Verdict withLogFrom(long startOffset, int... numbers) {
+        TopicLog log = new TopicLog(numbering, Map.of(0, new TopicLog.Range(startOffset, numbers.length)));
         IntStream.range(0, numbers.length)
                 .filter(offset -> numbers[offset] >= 0)
                 .forEach(offset -> log.add(numbering.value(numbers[offset]), new Position(0, offset)));
@@ -87,16 +91,16 @@ class VerdictTest {
     }
 
     @Test
-    void retentionLosesOnlyTheRecordsThatTheConsumerHasNotRead() {
+    void retentionLosesTheUnreadRecordsAndCompactionLosesNone() {
         acknowledge(3);
         ledger.read(numbering.value(0), new Position(0, 0));
         ledger.read(numbering.value(2), new Position(0, 2));
 
-        assertThat(stories(withLog(-1, -1, 2).lost()))
+        assertThat(withLog(-1, -1, 2).lost().anomalies()).isEmpty();
+        assertThat(stories(withLogFrom(2, -1, -1, 2).lost()))
                 .singleElement()
                 .asString()
-                .contains(
-                        "1 record acknowledged, but deleted by retention or compaction before the consumer's read: 1.");
+                .contains("1 record acknowledged, but deleted by retention before the consumer's read: 1.");
     }
 
     @Test
