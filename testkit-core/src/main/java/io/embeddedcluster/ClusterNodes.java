@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.fault.ZoneHandle;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
 import io.embeddedcluster.internal.fault.kafka.KafkaNodes;
 import io.embeddedcluster.world.ClusterStateException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,22 +171,25 @@ final class ClusterNodes implements KafkaNodes {
         all.forEach(restart);
     }
 
+    /** Later records do not count, because followers are always a little behind while a producer writes. */
     private void awaitInSync(List<Broker> awaited) {
+        Map<String, Map<Integer, Long>> ends = new HashMap<>();
         await(
                 awaited + " are in sync",
-                () -> cluster.topics().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .allMatch(ClusterNodes::hasRecovered));
+                () -> cluster.topics().stream().allMatch(topic -> {
+                    Map<Integer, Long> ofTopic = ends.computeIfAbsent(topic.name(), _ -> new HashMap<>());
+                    return topic.partitions().stream().allMatch(partition -> hasRecovered(partition, ofTopic));
+                }));
     }
 
     /** Other brokers may stay down. Then the partition can lack a leader, and only its running replicas can be in sync. */
-    private static boolean hasRecovered(PartitionView partition) {
+    private static boolean hasRecovered(PartitionView partition, Map<Integer, Long> ends) {
         List<Integer> running = partition.replicas().stream()
                 .filter(ReplicaView::isRunning)
                 .map(ReplicaView::broker)
                 .toList();
         return running.size() == partition.replicas().size()
-                ? partition.isFullyInSync()
+                ? TopicAwait.hasWhatThereWas(partition, ends)
                 : partition.leader().isEmpty() || partition.isr().containsAll(running);
     }
 

@@ -55,7 +55,10 @@ public record PartitionView(
                 .findFirst();
     }
 
-    /** {@return whether every replica runs, is in the ISR, has all records before the offset, and has no record that the leader lacks} */
+    /**
+     * Returns whether every replica runs, is in the ISR, has all records before the offset, and has no record that the leader lacks. The brokers
+     * answer one after the other. So if the leader's log has grown beyond the offset, a follower may seem to be ahead of it.
+     */
     boolean isInSyncUpTo(long offset) {
         long end = leaderEndOffset();
         return end >= 0
@@ -63,6 +66,6 @@ public record PartitionView(
                 && replicas.stream()
                         .allMatch(replica -> replica.isRunning()
                                 && replica.highWatermark() >= offset
-                                && replica.logEndOffset() <= end);
+                                && (replica.logEndOffset() <= end || end > offset));
     }
 }

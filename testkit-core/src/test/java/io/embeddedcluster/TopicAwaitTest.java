@@ -27,6 +27,12 @@ class TopicAwaitTest {
     }
 
     @Test
+    void aFollowerThatAnswersAfterItsLeaderMayHaveTheNextRecords() {
+        assertThat(hasWhatThereWas(10, 12)).isFalse();
+        assertThat(hasWhatThereWas(20, 22)).isTrue();
+    }
+
+    @Test
     void aLeaderThatHasLessThanTheFormerIsCaughtUpWith() {
         assertThat(hasWhatThereWas(10, 5)).isFalse();
         assertThat(hasWhatThereWas(7, 7)).isTrue();

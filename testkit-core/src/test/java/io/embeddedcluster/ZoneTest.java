@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ class ZoneTest {
                 Named.of("isolate", zone -> cluster.faults().isolate(zone)::close));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("losses")
     void theOtherZonesTakeOverAndLoseNothing(Function<Zone, Runnable> loss) {

@@ -187,7 +187,6 @@ public final class BrokerConfig implements ConfigReader {
     public static void validateChange(SortedMap<String, String> config) {
         List<String> fixed = config.keySet().stream()
                 .filter(name -> BrokerConfigDefinitions.BY_NAME.containsKey(name) && !isChangeable(name))
-                .filter(name -> !BrokerConfigDefinitions.ONLY_DYNAMIC.contains(name))
                 .toList();
         if (!fixed.isEmpty()) {
             throw new InvalidConfigException("Cannot update these configs dynamically: " + fixed);
@@ -203,7 +202,9 @@ public final class BrokerConfig implements ConfigReader {
 
     /** {@return whether a config can be changed while the broker runs: the defaults of topic configs can, and a few others} */
     private static boolean isChangeable(String name) {
-        return BrokerConfigDefinitions.CHANGEABLE.contains(name) || BrokerSynonym.isDefaultOfTopics(name);
+        return BrokerConfigDefinitions.CHANGEABLE.contains(name)
+                || BrokerConfigDefinitions.ONLY_DYNAMIC.contains(name)
+                || BrokerSynonym.isDefaultOfTopics(name);
     }
 
     /** {@return the definition of a config} */
