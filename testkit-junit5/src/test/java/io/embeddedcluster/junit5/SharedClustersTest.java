@@ -75,6 +75,24 @@ class SharedClustersTest {
     static class OtherTestCase extends ReadsAllTestCase {}
 
     @Test
+    void aClassGetsANewClusterIfTheLastClassHasChangedABroker() {
+        Runs.assertAllSucceeded(Runs.of(UpgradesTestCase.class, UpgradesTooTestCase.class), 2);
+        assertThat(SEEN).hasSize(2);
+    }
+
+    @EmbeddedCluster(lifetime = Lifetime.SHARED, kafkaVersion = "4.0")
+    static class UpgradesTestCase {
+
+        @Test
+        void upgrades(Cluster cluster) {
+            SEEN.add(cluster);
+            cluster.rollingUpgrade("4.4");
+        }
+    }
+
+    static class UpgradesTooTestCase extends UpgradesTestCase {}
+
+    @Test
     void classesThatRunAtTheSameTimeShareUnlessTheyHaveATopicOfTheSameName() {
         Runs.assertAllSucceeded(Runs.inParallel(OrdersTestCase.class, PaymentsTestCase.class), 2);
         assertThat(SEEN).hasSize(1);
