@@ -81,7 +81,9 @@ public enum EngineCapability implements Capability {
     /** The engine expels and adds members of groups, lets transactions time out, and fences producers. */
     COORDINATOR_FAULTS,
     /** The engine shows which member of a share group holds which record, and ends these locks. */
-    SHARE_LOCKS;
+    SHARE_LOCKS,
+    /** The engine lets brokers answer with old metadata. */
+    STALE_METADATA;
 
     /** An engine lists and requires a capability of all systems as the {@link NodeCapability} of the same name. */
     boolean isAmong(Collection<Capability> capabilities) {

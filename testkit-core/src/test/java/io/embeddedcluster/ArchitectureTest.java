@@ -75,6 +75,7 @@ class ArchitectureTest extends ModuleRules {
             ".internal.kafka.handler.groups",
             ".internal.kafka.handler.transactions",
             ".internal.kafka.handler.shares",
+            ".internal.kafka.handler.forwarding",
             ".internal.kafka.server",
             ".internal.kafka.login",
             ".internal.kafka.acl",

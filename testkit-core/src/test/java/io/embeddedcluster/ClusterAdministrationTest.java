@@ -117,14 +117,14 @@ class ClusterAdministrationTest {
     void theMetadataQuorumIsDescribed() throws Exception {
         QuorumInfo quorum = get(admin.describeMetadataQuorum().quorumInfo());
 
-        assertThat(quorum.leaderId()).isEqualTo(cluster.quorumLeader().id());
+        assertThat(quorum.leaderId()).isEqualTo(10_000 + cluster.quorumLeader().id());
         assertThat(quorum.leaderEpoch()).isPositive();
         assertThat(quorum.voters())
                 .extracting(QuorumInfo.ReplicaState::replicaId)
-                .containsExactly(1, 2, 3);
+                .containsExactly(10_001, 10_002, 10_003);
         assertThat(quorum.voters())
                 .allSatisfy(voter -> assertThat(voter.logEndOffset()).isPositive());
-        assertThat(quorum.observers()).isEmpty();
+        assertThat(quorum.observers()).hasSameSizeAs(cluster.brokers());
     }
 
     @Test

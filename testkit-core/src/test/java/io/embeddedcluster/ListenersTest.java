@@ -393,7 +393,7 @@ class ListenersTest {
                                 .quorumPortBase(20_100),
                         "brokerPortBase: 20000 gives the listener SSL the port base 20100 (expected: ",
                         Cluster.builder().brokerConfig("advertised.listeners", "SSL://localhost:9093"),
-                        "brokerConfig: advertised.listeners=SSL://localhost:9093 (expected: none, because security and")
+                        "Broker config advertised.listeners=SSL://localhost:9093 is not supported, because the testkit opens the ports")
                 .forEach((builder, message) -> assertThatThrownBy(builder::start)
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageStartingWith(message));

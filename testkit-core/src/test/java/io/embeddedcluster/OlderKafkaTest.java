@@ -217,9 +217,11 @@ class OlderKafkaTest {
     @Test
     void featuresAreThoseOfTheRelease() throws Exception {
         assertThat(finalizedFeatures("3.9")).isEmpty();
-        assertThat(finalizedFeatures("4.0")).containsOnlyKeys("transaction.version");
+        assertThat(finalizedFeatures("4.0"))
+                .containsOnlyKeys("metadata.version", "group.version", "transaction.version");
         assertThat(finalizedFeatures("4.1"))
-                .containsOnlyKeys("eligible.leader.replicas.version", "transaction.version");
+                .containsOnlyKeys(
+                        "metadata.version", "group.version", "eligible.leader.replicas.version", "transaction.version");
         assertThat(finalizedFeatures("4.2")).containsKeys("share.version", "streams.version");
     }
 

@@ -31,6 +31,7 @@ import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.ConfigDocumentation;
 import io.embeddedcluster.internal.kafka.config.ConfigEntry;
 import io.embeddedcluster.internal.kafka.config.GroupConfig;
+import io.embeddedcluster.internal.kafka.config.OtherBrokerConfigs;
 import io.embeddedcluster.internal.kafka.config.TopicConfig;
 import io.embeddedcluster.internal.kafka.fixture.RawRequest;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
@@ -52,6 +53,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -163,8 +165,15 @@ class ReferenceTest {
                 ## Configs of brokers
 
                 Set them with `brokerConfig`.
-                The testkit refuses all other names.
+                Kafka's [other configs](#other-configs-of-brokers) have no effect, or are refused.
                 Brokers also show the configs of their [listeners](security.md#several-listeners), which a test cannot set.
+
+                %s
+                ### Other configs of brokers
+
+                These are all other configs of Kafka 3.9 and 4.4, so you can paste your `server.properties`. One error names all lines that you must delete.
+                The values in brackets are regular expressions, which are accepted because they change nothing.
+                A config with the prefix `listener.name.` is not supported. The testkit takes each other name for a typing error.
 
                 %s
                 ## Configs of quorum nodes
@@ -201,6 +210,7 @@ class ReferenceTest {
                         configs(TopicConfig.of(Map.of(), BrokerConfig.DEFAULTS).entries(BrokerConfig.DEFAULTS)),
                         configs(GroupConfig.entries(Collections.emptySortedMap(), BrokerConfig.DEFAULTS)),
                         configs(BrokerConfig.DEFAULTS.entries()),
+                        otherBrokerConfigs(),
                         quorumConfigs(),
                         anomalyTable(),
                         findings(),
@@ -247,6 +257,25 @@ class ReferenceTest {
         Table table = new Table("Config", "Default", "Purpose");
         configs.forEach(
                 config -> table.row(code(config.name()), code(config.value()), ConfigDocumentation.of(config.name())));
+        return table;
+    }
+
+    private static Table otherBrokerConfigs() {
+        Map<String, StringJoiner> byRule = new TreeMap<>();
+        for (OtherBrokerConfigs.Entry entry : OtherBrokerConfigs.all()) {
+            String rule = "No effect";
+            String shown = code(entry.name());
+            if (entry instanceof OtherBrokerConfigs.Unsupported refused) {
+                rule = "Not supported";
+                shown += refused.harmless()
+                        .map(values -> " (" + code(values.pattern().replace("|", "\\|")) + ")")
+                        .orElse("");
+            }
+            byRule.computeIfAbsent(rule + ", because " + entry.reason() + ".", _ -> new StringJoiner(", "))
+                    .add(shown);
+        }
+        Table table = new Table("Rule", "Configs");
+        byRule.forEach((rule, names) -> table.row(rule, names.toString()));
         return table;
     }
 

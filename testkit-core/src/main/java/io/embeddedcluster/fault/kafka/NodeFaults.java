@@ -49,6 +49,14 @@ public interface NodeFaults {
     CrashPoints at(Event event);
 
     /**
+     * Lets the brokers describe the cluster as it is now, as a broker does that lags behind the controller: a new topic is unknown, and a partition
+     * has its old leader. This holds for topics, configs and brokers, until the fault or the broker ends. Replication and coordinators go on.
+     *
+     * @throws IllegalArgumentException if the node is not a broker
+     */
+    Fault staleMetadata();
+
+    /**
      * Slows the nodes down, as if other programs used their processors. Time does not slow down for them, so their sessions may expire.
      *
      * @param factor how many times as long all their work takes; above 1, at most 1,000

@@ -28,6 +28,8 @@ import io.embeddedcluster.internal.kafka.coordinator.transaction.TransactionVeri
 import io.embeddedcluster.internal.kafka.handler.clients.ClientHandlers;
 import io.embeddedcluster.internal.kafka.handler.clients.ReceivedMetrics;
 import io.embeddedcluster.internal.kafka.handler.configs.ConfigHandlers;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerForwarding;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.handler.groups.GroupHandlers;
 import io.embeddedcluster.internal.kafka.handler.login.LoginHandlers;
 import io.embeddedcluster.internal.kafka.handler.metadata.MetadataHandlers;
@@ -42,6 +44,7 @@ import io.embeddedcluster.internal.kafka.login.PrincipalRules;
 import io.embeddedcluster.internal.kafka.login.ScramStore;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.ShownMetadata;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
@@ -63,6 +66,7 @@ import io.embeddedcluster.internal.kafka.share.DeadLetterQueue;
 import io.embeddedcluster.internal.kafka.share.ShareContext;
 import io.embeddedcluster.internal.kafka.share.SharePartitions;
 import io.embeddedcluster.internal.kafka.znode.BrokerRegistrar;
+import io.embeddedcluster.internal.kafka.znode.BrokerRemovals;
 import io.embeddedcluster.internal.kafka.znode.MetadataWatcher;
 import io.embeddedcluster.internal.kafka.znode.PartitionStateStore;
 import io.embeddedcluster.internal.kafka.znode.ProducerIdAllocator;
@@ -102,13 +106,11 @@ public final class BrokerNode {
     /** How long a broker waits for the answer of another broker when both coordinate a transaction. */
     private static final Duration COORDINATION_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long a broker waits for the controller to carry out a forwarded request. */
-    private static final Duration FORWARDING_TIMEOUT = Duration.ofSeconds(30);
-
     private final Host host;
     private final BrokerSpec spec;
     private final ZookeeperStore tree;
     private final MetadataWatcher watcher;
+    private final ShownMetadata shown;
     private final BrokerRegistrar registrar;
     private final Controller controller;
     private final HostedReplicas replicas;
@@ -151,6 +153,7 @@ public final class BrokerNode {
                 host, ZkClientSpec.of(spec.quorum(), spec.config().zookeeperSessionTimeout()));
         watcher = new MetadataWatcher(host, tree);
         watcher.remember(spec.peers());
+        shown = new ShownMetadata(watcher::image);
         DynamicBrokerConfig config = new DynamicBrokerConfig(
                 nodeId, spec.config(), () -> watcher.image().configs().brokers());
         BrokerRegistration registration = registration();
@@ -240,6 +243,7 @@ public final class BrokerNode {
                 new IdleConnections(host, Duration.ofMillis(spec.config().longValue("connections.max.idle.ms")));
         Supplier<MetadataImage> image = watcher::image;
         configAlterer = new ConfigAlterer(tree, watcher, config);
+        ControllerRoute forwarding = new ControllerForwarding(host, nodeId, image, controller::isActive);
         List<HandlerGroup> handlers = List.of(
                 new LoginHandlers(host),
                 new ShareHandlers(shares),
@@ -250,22 +254,20 @@ public final class BrokerNode {
                         spec.config(),
                         spec.quorum(),
                         image,
+                        shown,
                         watcher::stoppedBrokers,
+                        new BrokerRemovals(
+                                host, tree, watcher, nodeId, spec.config().zookeeperSessionTimeout()),
                         topicCreator::create),
                 new TopicHandlers(
                         controller.topicAdmin(),
                         new TopicAlterer(host, tree, watcher, spec.config().release()),
-                        image),
+                        image,
+                        spec.config().release().isKraft() ? forwarding : ControllerRoute.DIRECT),
                 new ClientHandlers(host, spec.config(), image, receivedMetrics, credentials, quotas, acls),
                 new PartitionHandlers(
-                        host,
-                        nodeId,
-                        image,
-                        replicas,
-                        controller.elections(),
-                        controller.reassignments(),
-                        new Peers(host, "broker-" + nodeId + "-forwarding", FORWARDING_TIMEOUT)),
-                new ConfigHandlers(registration, config, image, configAlterer),
+                        nodeId, image, replicas, controller.elections(), controller.reassignments(), forwarding),
+                new ConfigHandlers(registration, config, image, shown, configAlterer),
                 new GroupHandlers(
                         host.clock(),
                         image,
@@ -274,7 +276,8 @@ public final class BrokerNode {
                         verifier,
                         replicas.appender(),
                         topicCreator::create,
-                        delayed),
+                        delayed,
+                        spec.config().servesGroupsOf("consumer")),
                 new ShareGroupHandlers(groups, shareGroups, shareStates, leaders),
                 new StreamsHandlers(groups, streams, topicCreator),
                 new TransactionHandlers(
@@ -396,6 +399,11 @@ public final class BrokerNode {
     /** {@return the newest metadata image of this broker} */
     public MetadataImage image() {
         return watcher.image();
+    }
+
+    /** {@return the metadata that clients see} */
+    public ShownMetadata shownMetadata() {
+        return shown;
     }
 
     /** {@return the zxid up to which {@link #image()} shows all transactions} */

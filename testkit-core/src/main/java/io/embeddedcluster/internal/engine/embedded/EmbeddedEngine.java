@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -328,6 +329,15 @@ public final class EmbeddedEngine extends LiveEngine implements KafkaEngine {
     @Override
     public Optional<MessageSources> sources() {
         return brokers().isEmpty() ? Optional.empty() : Optional.of(history);
+    }
+
+    @Override
+    public InjectedFault keepMetadata(Set<String> brokerNames, Predicate<String> clientIds) {
+        StaleMetadata fault = new StaleMetadata(clientIds);
+        running.brokers().stream()
+                .filter(broker -> brokerNames.contains(broker.name().value()))
+                .forEach(fault::begin);
+        return fault;
     }
 
     @Override

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A running cluster of Kafka brokers on an ensemble of quorum nodes, as the user's handles see it.
@@ -181,6 +183,15 @@ public interface KafkaEngine extends Engine {
      * @param description for the journal
      */
     InjectedFault plant(BrokerBug bug, String description);
+
+    /**
+     * Lets brokers describe the cluster as it is now, until the fault ends; needs {@link EngineCapability#STALE_METADATA}.
+     *
+     * @param clientIds selects the clients that get the old metadata
+     */
+    default InjectedFault keepMetadata(Set<String> brokerNames, Predicate<String> clientIds) {
+        throw new UnsupportedOperationException("engine " + name() + " cannot keep the metadata of a broker");
+    }
 
     /** {@return the transactions} */
     Transactions transactions();

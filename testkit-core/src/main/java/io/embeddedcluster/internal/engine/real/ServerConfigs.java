@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 final class ServerConfigs {
 
     private static final String PEERS = "PEERS";
-    private static final int FIRST_CONTROLLER_ID = 10_000;
     private static final int MOST_REPLICAS = 3;
 
     private static final String SESSION_TIMEOUT = BrokerConfigs.KRAFT_SESSION_TIMEOUT;
@@ -125,12 +124,12 @@ final class ServerConfigs {
 
     /** {@return the node id of a quorum node in Kafka; brokers and controllers may not share ids} */
     static int controllerId(int quorumNode) {
-        return FIRST_CONTROLLER_ID + quorumNode;
+        return BrokerConfigs.CONTROLLER_ID_BASE + quorumNode;
     }
 
     /** {@return the id of the quorum node with this node id in Kafka} */
     static int quorumNode(int controllerId) {
-        return controllerId - FIRST_CONTROLLER_ID;
+        return controllerId - BrokerConfigs.CONTROLLER_ID_BASE;
     }
 
     /** {@return the configs of a server} */

@@ -123,6 +123,9 @@ final class KafkaAdapter extends SystemAdapter {
         if (!nodes.brokers().isEmpty() && engine.hasHistory()) {
             faultTypes.addAll(new RecordFaultTypes(engine).all());
         }
+        if (!nodes.brokers().isEmpty() && can(EngineCapability.STALE_METADATA)) {
+            faultTypes.addAll(new MetadataFaultTypes(nodes, faults).all());
+        }
         if (can(EngineCapability.SESSION_FAULTS)) {
             faultTypes.addAll(
                     new SessionFaultTypes(engine.ensemble(), !nodes.brokers().isEmpty()).all());

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.fault.kafka;
 
 import io.embeddedcluster.EngineCapability;
+import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.MessageFaults;
 import io.embeddedcluster.fault.SchemaRegistryRequest;
@@ -16,15 +17,18 @@ import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.NodeInjector;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Injects faults into brokers or quorum nodes. Immutable. Threading: any thread but an event loop. */
 final class KafkaNodeFaults extends NodeInjector implements NodeFaults {
 
     private final KafkaEngine engine;
+    private final ActiveFaults active;
 
     KafkaNodeFaults(KafkaEngine engine, ActiveFaults active, Set<String> nodes) {
         super(engine, active, nodes);
         this.engine = engine;
+        this.active = active;
     }
 
     @Override
@@ -51,6 +55,19 @@ final class KafkaNodeFaults extends NodeInjector implements NodeFaults {
         engine.require(EngineCapability.ZOOKEEPER, "a fault on watch events");
         requireAll(engine.quorum(), "quorum node");
         return messages();
+    }
+
+    @Override
+    public Fault staleMetadata() {
+        return staleMetadata(_ -> true);
+    }
+
+    /** As {@link #staleMetadata()}, but only for some clients. */
+    Fault staleMetadata(Predicate<String> clientIds) {
+        String description = "stale metadata at " + nodes();
+        active.require(EngineCapability.STALE_METADATA, description);
+        requireAll(engine.brokers(), "broker");
+        return active.add(description, engine.keepMetadata(nodes(), clientIds));
     }
 
     private void requireAll(List<? extends NodeControl> kind, String what) {

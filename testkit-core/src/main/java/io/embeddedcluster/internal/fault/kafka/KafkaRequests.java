@@ -137,6 +137,7 @@ final class KafkaRequests extends RequestInjector<KafkaRequestFaults> implements
                     DESCRIBE_USER_SCRAM_CREDENTIALS,
                     ALTER_USER_SCRAM_CREDENTIALS,
                     UPDATE_FEATURES,
+                    UNREGISTER_BROKER,
                     DESCRIBE_CLUSTER -> EnumSet.of(Subject.CLIENT_ID);
         };
     }

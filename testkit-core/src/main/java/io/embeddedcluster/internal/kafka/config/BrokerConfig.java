@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A name that Kafka does not know is refused, because the author of a test wants to find the typing error. A real broker only logs it.
- * Configs that make no sense inside a test's JVM (listeners, directories, key stores) are unknown too.
+ * {@link OtherBrokerConfigs} has the names of Kafka that our brokers do not obey.
  */
 public final class BrokerConfig implements ConfigReader {
 
@@ -53,6 +53,8 @@ public final class BrokerConfig implements ConfigReader {
 
     /** The rules that turn the name in a client's certificate into the name of a principal. */
     public static final String PRINCIPAL_RULES = "ssl.principal.mapping.rules";
+
+    static final String GROUP_PROTOCOLS = "group.coordinator.rebalance.protocols";
 
     private static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
 
@@ -73,13 +75,18 @@ public final class BrokerConfig implements ConfigReader {
         this.release = release;
         SortedMap<String, String> all = new TreeMap<>();
         set.values().forEach(config -> config.forEach((name, text) -> all.putIfAbsent(name, text)));
-        this.values = ConfigValues.of("broker", BrokerConfigDefinitions.BY_NAME, all);
+        this.values = ConfigValues.of(
+                "broker", areObeyed(all) ? BrokerConfigDefinitions.BY_NAME : OtherBrokerConfigs.withObeyed(), all);
+    }
+
+    private static boolean areObeyed(Map<String, String> configs) {
+        return BrokerConfigDefinitions.BY_NAME.keySet().containsAll(configs.keySet());
     }
 
     /**
      * Returns these configs, with defaults for all others.
      *
-     * @throws IllegalArgumentException if a name is unknown or a value is not allowed; names the first such config, and the allowed values
+     * @throws IllegalArgumentException if a name is unknown, a config is not supported, or a value is not allowed
      */
     public static BrokerConfig of(Map<String, String> explicit) {
         for (String name : BrokerConfigDefinitions.ONLY_DYNAMIC) {
@@ -89,8 +96,9 @@ public final class BrokerConfig implements ConfigReader {
                                 + " there (expected: a change through Admin.incrementalAlterConfigs)");
             }
         }
-        return new BrokerConfig(
-                        new TreeMap<>(Map.of(ConfigSource.STATIC_BROKER, new TreeMap<>(explicit))), KafkaRelease.NEWEST)
+        SortedMap<String, String> kept =
+                areObeyed(explicit) ? new TreeMap<>(explicit) : OtherBrokerConfigs.kept(explicit);
+        return new BrokerConfig(new TreeMap<>(Map.of(ConfigSource.STATIC_BROKER, kept)), KafkaRelease.NEWEST)
                 .with(new TreeMap<>(), new TreeMap<>());
     }
 
@@ -194,7 +202,11 @@ public final class BrokerConfig implements ConfigReader {
         config.forEach((name, text) -> {
             ConfigDefinition definition = BrokerConfigDefinitions.BY_NAME.get(name);
             if (definition == null) {
-                throw new InvalidConfigException("Unknown broker config name: " + name);
+                throw new InvalidConfigException(
+                        OtherBrokerConfigs.has(name)
+                                ? "A change of " + name
+                                        + " is not supported, because the brokers of the testkit do not use this config."
+                                : "Unknown broker config name: " + name);
             }
             definition.parse(text);
         });
@@ -251,9 +263,13 @@ public final class BrokerConfig implements ConfigReader {
                 .toList();
     }
 
-    /** {@return all configs as administrators see them, sorted by name} */
+    /** {@return all configs as administrators see them, sorted by name} A config without an effect appears only if it is set. */
     public List<ConfigEntry> entries() {
-        return BrokerConfigDefinitions.BY_NAME.values().stream()
+        SortedMap<String, ConfigDefinition> known =
+                areObeyed(explicit()) ? BrokerConfigDefinitions.BY_NAME : OtherBrokerConfigs.withObeyed();
+        return known.values().stream()
+                .filter(definition ->
+                        definition(definition.name()).isPresent() || explicit().containsKey(definition.name()))
                 .filter(definition -> !BrokerConfigDefinitions.ONLY_DYNAMIC.contains(definition.name())
                         || explicit(definition.name()).isPresent())
                 .map(definition -> entry(definition, synonymsOf(definition.name())))
@@ -291,6 +307,19 @@ public final class BrokerConfig implements ConfigReader {
     /** {@return whether consumers are sent to a replica in their own rack} */
     public boolean isClosestReplicaRead() {
         return explicit("replica.selector.class").isPresent();
+    }
+
+    /**
+     * {@return whether the group coordinator serves a protocol of groups} Before 4.0, a broker serves only the protocols that the user has
+     * listed.
+     *
+     * @param protocol {@code consumer} or {@code streams}
+     */
+    public boolean servesGroupsOf(String protocol) {
+        return (release.isKraft()
+                        ? release.groupVersion() > 0
+                        : explicit(GROUP_PROTOCOLS).isPresent())
+                && ((List<?>) value(GROUP_PROTOCOLS)).contains(protocol);
     }
 
     /** {@return whether the broker checks the rights of clients} */

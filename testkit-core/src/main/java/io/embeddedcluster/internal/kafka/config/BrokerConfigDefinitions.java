@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.config.ConfigDefinitions;
 import io.embeddedcluster.internal.config.ConfigRule;
 import io.embeddedcluster.internal.config.ConfigType;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -161,6 +162,7 @@ final class BrokerConfigDefinitions {
         all.add("group.consumer.min.heartbeat.interval.ms", ConfigType.INT, "5000", atLeast(1));
         all.add("group.consumer.min.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
         all.add("group.consumer.session.timeout.ms", ConfigType.INT, "45000", atLeast(1));
+        all.add(BrokerConfig.GROUP_PROTOCOLS, ConfigType.LIST, "classic,consumer,streams", groupProtocols());
         all.add("group.initial.rebalance.delay.ms", ConfigType.INT, "50", ConfigRule.NONE);
         all.add("group.max.session.timeout.ms", ConfigType.INT, "1800000", ConfigRule.NONE);
         all.add("group.max.size", ConfigType.INT, "2147483647", atLeast(1));
@@ -192,6 +194,23 @@ final class BrokerConfigDefinitions {
         all.add("transaction.state.log.segment.bytes", ConfigType.INT, "104857600", atLeast(1));
         all.add("transaction.version", ConfigType.INT, "2", between(0, 2));
         all.add("transactional.id.expiration.ms", ConfigType.INT, "604800000", atLeast(1));
+    }
+
+    private static ConfigRule groupProtocols() {
+        ConfigRule known = listOf("consumer", "classic", "share", "streams");
+        return new ConfigRule() {
+            @Override
+            public Optional<String> complaint(Object value) {
+                return ((List<?>) value).contains("classic")
+                        ? known.complaint(value)
+                        : Optional.of("The protocol classic cannot be disabled");
+            }
+
+            @Override
+            public String allowed() {
+                return known.allowed() + ", with classic";
+            }
+        };
     }
 
     private static void shareGroups(ConfigDefinitions all) {

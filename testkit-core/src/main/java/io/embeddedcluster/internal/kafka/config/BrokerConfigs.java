@@ -24,6 +24,9 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
     /** With this key among the configs, further brokers will join. So a topic of the coordinators may need more brokers than the cluster has. */
     public static final String WILL_GROW = "io.embeddedcluster.internal.will.grow";
 
+    /** The node id of a quorum node in Kafka is its own id plus this number, because brokers and controllers may not share ids. */
+    public static final int CONTROLLER_ID_BASE = 10_000;
+
     private static final Pattern OF_ONE = Pattern.compile("broker-([0-9]{1,3})\\.(.+)");
 
     /** The configs for the numbers of replicas of the coordinators' topics. */
@@ -60,7 +63,6 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         SortedMap<Integer, Map<String, String>> ofEach = new TreeMap<>();
         ids.forEach(id -> ofEach.put(id, new TreeMap<>(ofAll)));
         config.forEach((key, value) -> {
-            requireNoListeners(key, value);
             Matcher ofOne = OF_ONE.matcher(key);
             if (ofOne.matches()) {
                 Map<String, String> its = ofEach.get(Integer.valueOf(ofOne.group(1)));
@@ -95,7 +97,6 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
             if (key == null || value == null) {
                 throw new IllegalArgumentException("brokerConfig: " + key + " is null (expected: a value)");
             }
-            requireNoListeners(key, value);
         });
         BrokerConfig changed = former.withStatic(withOneSessionTimeout(changes));
         changes.forEach((key, value) -> {
@@ -117,13 +118,6 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
         }
         checkRights(changed);
         return changed;
-    }
-
-    private static void requireNoListeners(String key, String value) {
-        if (key.endsWith(ListenerConfigs.LISTENERS) || key.endsWith(ListenerConfigs.PROTOCOLS)) {
-            throw refusal(
-                    key, value, "none, because security and extraListeners decide which listeners the brokers have");
-        }
     }
 
     private static void checkRights(BrokerConfig config) {

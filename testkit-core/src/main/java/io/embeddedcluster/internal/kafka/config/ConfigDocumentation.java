@@ -6,6 +6,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 
 /** The description of each config, in a sentence or two. Read from a file when an administrator first asks for it. */
@@ -19,6 +20,10 @@ public final class ConfigDocumentation {
     public static String of(String name) {
         String topicConfig = BrokerSynonym.topicConfigOf(name);
         String text = Texts.ALL.getProperty(name);
+        Optional<String> ofRealBroker = text == null ? OtherBrokerConfigs.reasonForNoEffect(name) : Optional.empty();
+        if (ofRealBroker.isPresent()) {
+            return "It has no effect here: " + ofRealBroker.get() + ".";
+        }
         if (text == null && name.startsWith("group.")) {
             String groupConfig = name.replaceFirst("group\\.(\\w+)(\\.min|\\.max)?", "$1");
             String role = name.endsWith(groupConfig) ? "default" : name.contains(".min.") ? "minimum" : "maximum";

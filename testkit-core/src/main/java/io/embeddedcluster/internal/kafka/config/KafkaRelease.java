@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import java.util.regex.Pattern;
 public final class KafkaRelease {
 
     /** The newest release. Its brokers offer everything that the handlers serve. */
-    public static final KafkaRelease NEWEST = new KafkaRelease("4.4", "4.4", Map.of(), Set.of());
+    public static final KafkaRelease NEWEST = new KafkaRelease("4.4", "4.4", Map.of());
 
     private static final String OLDEST_METADATA_OF_KAFKA_4 = "3.3";
 
@@ -50,14 +49,12 @@ public final class KafkaRelease {
     /** Empty for the newest release. */
     private final Map<ApiKey, Short> highestVersions;
 
-    private final Set<ApiKey> refused;
     private final SortedMap<String, ConfigDefinition> topicConfigs;
 
-    private KafkaRelease(String name, String first, Map<ApiKey, Short> highestVersions, Set<ApiKey> refused) {
+    private KafkaRelease(String name, String first, Map<ApiKey, Short> highestVersions) {
         this.name = name;
         this.first = first;
         this.highestVersions = highestVersions;
-        this.refused = refused;
         this.topicConfigs = OlderTopicConfigs.of(name);
     }
 
@@ -86,16 +83,12 @@ public final class KafkaRelease {
             throw new IllegalArgumentException("kafkaVersion: " + version + " (expected: one of " + names() + ")");
         }
         Map<ApiKey, Short> highestVersions = new EnumMap<>(ApiKey.class);
-        Set<ApiKey> refused = EnumSet.noneOf(ApiKey.class);
         for (String api : apis.split(" ", -1)) {
             int colon = api.indexOf(':');
             ApiKey key = ApiKey.forId(Short.parseShort(api.substring(0, colon))).orElseThrow();
-            highestVersions.put(key, Short.valueOf(api.substring(colon + 1).replace("!", "")));
-            if (api.endsWith("!")) {
-                refused.add(key);
-            }
+            highestVersions.put(key, Short.valueOf(api.substring(colon + 1)));
         }
-        return new KafkaRelease(name, name, highestVersions, refused);
+        return new KafkaRelease(name, name, highestVersions);
     }
 
     /**
@@ -118,13 +111,7 @@ public final class KafkaRelease {
                     + " (expected: at most 3.9, because the cluster has begun with Kafka " + first
                     + ", and Kafka 4 needs the metadata version " + OLDEST_METADATA_OF_KAFKA_4 + " or newer)");
         }
-        Set<ApiKey> refusedApis = EnumSet.noneOf(ApiKey.class);
-        refusedApis.addAll(next.refused);
-        if (first.compareTo("4.0") < 0) {
-            // KIP-848: the feature group.version stays at 0.
-            refusedApis.addAll(List.of(ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.CONSUMER_GROUP_DESCRIBE));
-        }
-        return new KafkaRelease(next.name, first, next.highestVersions, refusedApis);
+        return new KafkaRelease(next.name, first, next.highestVersions);
     }
 
     /** {@return the configs of a broker that ran as another release: its features stay, and its other defaults are those of this release} */
@@ -158,9 +145,42 @@ public final class KafkaRelease {
                 : highestVersions.getOrDefault(api, (short) -1);
     }
 
-    /** {@return whether the brokers answer all requests of this API with UNSUPPORTED_VERSION} */
-    public boolean refuses(ApiKey api) {
-        return refused.contains(api);
+    /** {@return whether the brokers look like those of a KRaft cluster; older releases look like brokers with ZooKeeper} */
+    public boolean isKraft() {
+        return isSince("4.0");
+    }
+
+    /** {@return the highest level of the feature {@code metadata.version}, in a release with KRaft} */
+    public int highestMetadataVersion() {
+        return metadataVersionOf(name);
+    }
+
+    /** {@return the level of the feature {@code metadata.version} in the cluster, in a release with KRaft} */
+    public int metadataVersion() {
+        return metadataVersionOf(first);
+    }
+
+    private static int metadataVersionOf(String release) {
+        return switch (release) {
+            case "3.3" -> 7;
+            case "3.4" -> 8;
+            case "3.5" -> 11;
+            case "3.6" -> 14;
+            case "3.7" -> 19;
+            case "3.8" -> 20;
+            case "3.9" -> 21;
+            case "4.0" -> 25;
+            case "4.1" -> 27;
+            case "4.2" -> 29;
+            case "4.3" -> 30;
+            case "4.4" -> 33;
+            default -> throw new IllegalStateException("Kafka " + release + " has no metadata version");
+        };
+    }
+
+    /** {@return the level of the feature {@code group.version}} The groups of KIP-848 need level 1, with which a cluster begins since 4.0. */
+    public int groupVersion() {
+        return first.compareTo("4.0") < 0 ? 0 : 1;
     }
 
     /** {@return whether the brokers tell clients the levels of features} */
@@ -261,6 +281,15 @@ public final class KafkaRelease {
         checkLevel(STREAMS_GROUPS, highestStreamsVersion(), config);
         if (!isSince("3.6") && config.booleanValue(VERIFICATION)) {
             throw missing(VERIFICATION);
+        }
+        if (config.explicit(BrokerConfig.GROUP_PROTOCOLS).isPresent()) {
+            if (!isSince("3.7")) {
+                throw missing(BrokerConfig.GROUP_PROTOCOLS);
+            }
+            if (!isSince("4.1") && config.servesGroupsOf("streams")) {
+                throw new IllegalArgumentException(BrokerConfig.GROUP_PROTOCOLS
+                        + ": streams (expected: other protocols, because Kafka " + name + " does not have this one)");
+            }
         }
         for (String set : config.explicit().keySet()) {
             String ofTopics = BrokerSynonym.topicConfigOf(set);

@@ -10,8 +10,8 @@ import java.util.StringJoiner;
 /** The configs that show the listeners of a broker. The cluster chooses their values, so a test can only read them. */
 public final class ListenerConfigs {
 
-    static final String LISTENERS = "listeners";
-    static final String PROTOCOLS = "listener.security.protocol.map";
+    private static final String LISTENERS = "listeners";
+    private static final String PROTOCOLS = "listener.security.protocol.map";
 
     private ListenerConfigs() {}
 

@@ -47,11 +47,6 @@ public final class LeaderElections {
         this.open = new OpenRequests(timers);
     }
 
-    /** {@return whether this broker believes that it is the controller} */
-    public boolean isController() {
-        return controller.isActive();
-    }
-
     /** {@return the requested elections that this image does not show as done} */
     SortedMap<TopicPartition, ElectionType> wanted(MetadataImage image) {
         SortedMap<TopicPartition, ElectionType> now = new TreeMap<>();

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.InstalledRules;
 import io.embeddedcluster.internal.edge.RequestPart;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.kafka.acl.Caller;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.login.ClientLogin;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
@@ -207,6 +208,40 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         return body;
     }
 
+    /** {@return the client that has sent this request, or for which a broker has forwarded it; empty for a broker's own request} */
+    Optional<Caller> caller() {
+        return context.isInternal()
+                ? ForwardedClient.in(body, api()).map(ForwardedClient::caller)
+                : Optional.of(new Caller(
+                        login().user(), context.clientHost().substring(1), context.clientId(), api().name()));
+    }
+
+    /** {@return the version that the client has used, also if a broker has forwarded the request} */
+    public short versionOfClient() {
+        return context.isInternal()
+                ? ForwardedClient.in(body, api()).map(ForwardedClient::version).orElse(version())
+                : version();
+    }
+
+    /** {@return the version in which to forward this request} Only a flexible version has room for the name of the client. */
+    public short forwardedVersion() {
+        return (short) Math.max(version(), api().request().firstFlexibleVersion());
+    }
+
+    /** {@return the message for the controller, which names the client} */
+    public Q forwardedBody() {
+        new ForwardedClient(caller().orElseThrow(), version()).addTo(body);
+        return body;
+    }
+
+    /** Sends the response of the controller. If the client has exceeded its quota there, it must pause here. */
+    public void respondAsController(R response) {
+        if (response instanceof Throttled throttled && throttled.throttleTimeMs() > 0) {
+            obeyQuota(Duration.ofMillis(throttled.throttleTimeMs()));
+        }
+        respond(response);
+    }
+
     /** Sends the response. */
     public void respond(R response) {
         meter().countRequest();
@@ -263,7 +298,9 @@ public final class Request<Q extends WireMessage, R extends WireMessage> {
         if (time.compareTo(throttle) > 0) {
             throttle = time;
         }
-        pending.connection().mute(time);
+        if (!context.isInternal()) { // the connection of a broker carries the requests of other clients too
+            pending.connection().mute(time);
+        }
     }
 
     /** Returns a task that runs a later part of the handler. If the part throws, the request fails. */

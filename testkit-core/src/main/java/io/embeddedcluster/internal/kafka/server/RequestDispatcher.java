@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.kafka.acl.Authorizer;
-import io.embeddedcluster.internal.kafka.acl.Caller;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.config.KafkaRelease;
@@ -128,7 +127,8 @@ public final class RequestDispatcher {
     }
 
     RequestMeter meterOf(Request<?, ?> request) {
-        if (quotas == null || quotas.isUnlimited() || request.context().isInternal()) {
+        QuotaAccounts accounts = quotas;
+        if (accounts == null || accounts.isUnlimited()) {
             return RequestMeter.NONE;
         }
         boolean isLogin = !request.login().isLoggedIn()
@@ -136,7 +136,9 @@ public final class RequestDispatcher {
                 || request.api() == ApiKey.SASL_AUTHENTICATE;
         return isLogin
                 ? RequestMeter.NONE
-                : quotas.meter(request.login().user(), request.context().clientId());
+                : request.caller()
+                        .map(client -> accounts.meter(client.user(), client.clientId()))
+                        .orElse(RequestMeter.NONE);
     }
 
     /** Uses these rules, and not the default ones, for the names in the certificates of clients. */
@@ -149,15 +151,9 @@ public final class RequestDispatcher {
     }
 
     Rights rightsOf(Request<?, ?> request) {
-        RequestContext sender = request.context();
-        if (authorizer == null || sender.isInternal()) {
-            return Rights.ALL;
-        }
-        return authorizer.rightsOf(new Caller(
-                request.login().user(),
-                sender.clientHost().substring(1),
-                sender.clientId(),
-                request.api().name()));
+        return authorizer == null
+                ? Rights.ALL
+                : request.caller().map(authorizer::rightsOf).orElse(Rights.ALL);
     }
 
     ClientLogin newLogin(String listener, boolean isInternal) {
@@ -289,10 +285,6 @@ public final class RequestDispatcher {
     }
 
     private void serve(Request<?, ?> request, PendingResponse pending) {
-        if (release.refuses(request.api()) && !pending.connection().isInternal()) {
-            request.refuse(ErrorCode.UNSUPPORTED_VERSION);
-            return;
-        }
         if (observer != null) {
             request.showTo(observer);
         }

@@ -67,6 +67,7 @@ import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupDescribeReques
 import io.embeddedcluster.internal.kafka.wire.message.StreamsGroupHeartbeatRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SyncGroupRequest;
 import io.embeddedcluster.internal.kafka.wire.message.TxnOffsetCommitRequest;
+import io.embeddedcluster.internal.kafka.wire.message.UnregisterBrokerRequest;
 import io.embeddedcluster.internal.kafka.wire.message.UpdateFeaturesRequest;
 import io.embeddedcluster.internal.kafka.wire.message.WriteShareGroupStateRequest;
 import io.embeddedcluster.internal.kafka.wire.message.WriteTxnMarkersRequest;
@@ -179,6 +180,8 @@ public enum ApiKey {
     DESCRIBE_CLUSTER(DescribeClusterRequest.TYPE),
     /** Returns the active producers of partitions. */
     DESCRIBE_PRODUCERS(DescribeProducersRequest.TYPE),
+    /** Removes a stopped broker from the cluster. */
+    UNREGISTER_BROKER(UnregisterBrokerRequest.TYPE),
     /** Returns the state of transactions. */
     DESCRIBE_TRANSACTIONS(DescribeTransactionsRequest.TYPE),
     /** Returns the transactions that a broker coordinates. */

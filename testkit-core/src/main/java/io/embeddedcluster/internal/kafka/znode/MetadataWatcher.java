@@ -74,8 +74,13 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
     /** {@return the brokers of the cluster that the newest image lacks, sorted by node id} */
     public List<BrokerRegistration> stoppedBrokers() {
         return knownBrokers.values().stream()
-                .filter(broker -> !image.isAlive(broker.nodeId()))
+                .filter(broker -> !image.isAlive(broker.nodeId()) && !isUnregistered(broker.nodeId()))
                 .toList();
+    }
+
+    /** {@return whether an administrator has removed this broker from the cluster} */
+    boolean isUnregistered(int nodeId) {
+        return snapshot.isUnregistered(nodeId);
     }
 
     /** {@return the zxid up to which the image shows all transactions; 0 before the first read} */
@@ -153,6 +158,7 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
                 loading,
                 ZnodePaths.DELETE_TOPICS,
                 () -> {}); // before the topics, so that no image has a topic and its deletion
+        readChildren(ZnodePaths.BROKERS, path -> read(loading, path, () -> {}));
         readChildren(ZnodePaths.BROKER_IDS, path -> read(loading, path, () -> {}));
         readChildren(ZnodePaths.TOPICS, path -> read(loading, path, () -> readStates(loading, path)));
         readChildren(ZnodePaths.CONFIG_TOPICS, path -> read(loading, path, () -> {}));

@@ -75,7 +75,14 @@ public final class ZnodePaths {
     private static final List<String> WITH_CHILDREN = List.of(
             BROKER_IDS, TOPICS, CONFIG_TOPICS, CONFIG_BROKERS, CONFIG_GROUPS, CONFIG_CLIENT_METRICS, DELETE_TOPICS);
 
+    /** Begins the path of the mark of a broker that an administrator has unregistered. */
+    static final String UNREGISTERED = "/brokers/unregistered-";
+
     private ZnodePaths() {}
+
+    static String unregistered(int nodeId) {
+        return UNREGISTERED + nodeId;
+    }
 
     /** {@return whether the brokers write a znode} An application can have its own znodes below a parent such as {@code /config}. */
     public static boolean isOfBrokers(String path) {

@@ -37,6 +37,7 @@ final class ZnodeSnapshot {
     private final SortedMap<String, SortedMap<String, String>> groupConfigs = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, String>> clientMetricsConfigs = new TreeMap<>();
     private final SortedSet<String> topicsToDelete = new TreeSet<>();
+    private final SortedSet<Integer> unregistered = new TreeSet<>();
     private TopicDeletions topicDeletions = TopicDeletions.NONE;
 
     /** Returns whether the image depends on this znode. */
@@ -80,7 +81,7 @@ final class ZnodeSnapshot {
             case BROKER_CONFIG -> keep(name, known.brokerConfigs, brokerConfigs);
             case GROUP_CONFIG -> keep(name, known.groupConfigs, groupConfigs);
             case CLIENT_METRICS_CONFIG -> keep(name, known.clientMetricsConfigs, clientMetricsConfigs);
-            case TOPIC_TO_DELETE -> {
+            case TOPIC_TO_DELETE, UNREGISTERED_BROKER -> {
                 // A mark has no content.
             }
         }
@@ -95,6 +96,10 @@ final class ZnodeSnapshot {
 
     private static ParsedPath parsed(String path) {
         return ParsedPath.of(path).orElseThrow(() -> new IllegalArgumentException(path));
+    }
+
+    boolean isUnregistered(int nodeId) {
+        return unregistered.contains(nodeId);
     }
 
     /** {@return the number of partitions in the topic's assignment} */
@@ -162,6 +167,13 @@ final class ZnodeSnapshot {
             case BROKER_CONFIG -> putConfig(brokerConfigs, parsed, znode);
             case GROUP_CONFIG -> putConfig(groupConfigs, parsed, znode);
             case CLIENT_METRICS_CONFIG -> putConfig(clientMetricsConfigs, parsed, znode);
+            case UNREGISTERED_BROKER -> {
+                if (znode == null) {
+                    unregistered.remove(parsed.number());
+                } else {
+                    unregistered.add(parsed.number());
+                }
+            }
             case TOPIC_TO_DELETE -> {
                 if (znode == null) {
                     topicsToDelete.remove(parsed.name());
@@ -197,7 +209,8 @@ final class ZnodeSnapshot {
         BROKER_CONFIG,
         GROUP_CONFIG,
         CLIENT_METRICS_CONFIG,
-        TOPIC_TO_DELETE
+        TOPIC_TO_DELETE,
+        UNREGISTERED_BROKER
     }
 
     /**
@@ -214,6 +227,10 @@ final class ZnodeSnapshot {
             Optional<Kind> single = single(path);
             if (single.isPresent()) {
                 return Optional.of(new ParsedPath(single.get(), "", -1));
+            }
+            if (path.startsWith(ZnodePaths.UNREGISTERED)) {
+                return number(path.substring(ZnodePaths.UNREGISTERED.length()))
+                        .map(nodeId -> new ParsedPath(Kind.UNREGISTERED_BROKER, "", nodeId));
             }
             String[] parts = path.substring(1).split("/", -1);
             if (parts.length == 3) {

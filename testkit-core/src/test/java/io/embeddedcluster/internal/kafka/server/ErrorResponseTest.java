@@ -19,6 +19,7 @@ import io.embeddedcluster.internal.kafka.handler.topics.TopicHandlers;
 import io.embeddedcluster.internal.kafka.handler.transactions.TransactionHandlers;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.Content;
 import io.embeddedcluster.internal.kafka.wire.MessagePair;
 import io.embeddedcluster.internal.kafka.wire.RandomContent;
@@ -50,10 +51,11 @@ class ErrorResponseTest {
     static Stream<RequestHandler<?, ?>> handlers() {
         RequestDispatcher others = new RequestDispatcher(new ManualHost(), id -> Optional.empty());
         List.of(
-                        new MetadataHandlers(null, 1, BrokerConfig.DEFAULTS, List.of(), null, null, null),
+                        new MetadataHandlers(
+                                new ManualHost(), 1, BrokerConfig.DEFAULTS, List.of(), null, null, null, null, null),
                         new LoginHandlers(new ManualHost()),
-                        new TopicHandlers(null, null, null),
-                        new PartitionHandlers(null, 1, null, null, null, null, null),
+                        new TopicHandlers(null, null, null, null),
+                        new PartitionHandlers(1, null, null, null, null, null),
                         new ClientHandlers(
                                 new ManualHost(),
                                 BrokerConfig.of(Map.of("client.telemetry.enable", "true")),
@@ -66,14 +68,17 @@ class ErrorResponseTest {
                                 BrokerRegistration.of(1, "127.0.0.1", Map.of("PLAINTEXT", 9092), null),
                                 null,
                                 null,
+                                null,
                                 null),
-                        new GroupHandlers(null, null, null, null, null, null, null, null),
+                        new GroupHandlers(null, null, null, null, null, null, null, null, true),
                         new TransactionHandlers(null, null, null, null, null, null, null, null, null))
                 .forEach(group -> group.registerOn(others));
         return Stream.concat(
                 // Most random filters are invalid for Kafka.
                 others.offered().stream()
-                        .filter(handler -> !handler.apiKey().name().endsWith("_ACLS")),
+                        .filter(handler -> !handler.apiKey().name().endsWith("_ACLS"))
+                        // Its response always has a message of Kafka's.
+                        .filter(handler -> handler.apiKey() != ApiKey.UNREGISTER_BROKER),
                 Stream.of(
                         new ProduceHandler(null, null, null, null, null, () -> BrokerConfig.DEFAULTS),
                         new FetchHandler(null, null, null, null, 0),

@@ -76,7 +76,7 @@ class ApiKeyTest {
                     .toList();
         }
         assertThat(generated)
-                .hasSize(186)
+                .hasSize(188)
                 .containsExactlyInAnyOrderElementsOf(
                         MessagePair.all().stream().map(MessagePair::toString).toList());
     }

@@ -26,7 +26,7 @@ final class FuzzedApiVersions extends FuzzedApi {
 
     @Override
     void normalise(Map<String, Object> answer, World world) {
-        // The features differ: see docs/divergence.md.
+        // KraftParityTest compares the features, which come in any order.
         answer.keySet().removeAll(Set.of("supported_features", "finalized_features", "finalized_features_epoch"));
         each(answer, "api_keys").removeIf(each -> isServedByRealAlone(intOf(each, "api_key")));
     }

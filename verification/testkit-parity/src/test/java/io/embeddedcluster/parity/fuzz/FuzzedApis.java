@@ -36,6 +36,7 @@ final class FuzzedApis {
                 new FuzzedDescribeLogDirs(),
                 new FuzzedDescribeQuorum(),
                 new FuzzedUpdateFeatures(),
+                new FuzzedUnregisterBroker(),
                 new FuzzedDescribeAcls(),
                 new FuzzedCreateAcls(),
                 new FuzzedDeleteAcls(),

@@ -202,7 +202,7 @@ class TlsParityTest {
     void ourBrokersLoadNoKeyStores() {
         assertThatThrownBy(() ->
                         brokers.loadNewKeyStore(brokers.ours(Port.PLAINTEXT).bootstrapServers()))
-                .hasMessageContaining("Unknown broker config name: listener.name.renewed.ssl.keystore.location");
+                .hasMessageContaining("A change of listener.name.renewed.ssl.keystore.location is not supported");
     }
 
     /** All connections belong to one client, which tries to resume its TLS session. */

@@ -45,7 +45,9 @@ public record StreamsGroups(BrokerConfig config, Supplier<MetadataImage> image) 
 
     /** {@return NONE, or the error for all requests about streams groups if the cluster does not have this feature} */
     public ErrorCode checkFeature() {
-        return config.intValue("streams.version") > 0 ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
+        return config.intValue("streams.version") > 0 && config.servesGroupsOf("streams")
+                ? ErrorCode.NONE
+                : ErrorCode.UNSUPPORTED_VERSION;
     }
 
     /** Handles a heartbeat. The first member creates the group, in place of an empty classic group if there is one. */

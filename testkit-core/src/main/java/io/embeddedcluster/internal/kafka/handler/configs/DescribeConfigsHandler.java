@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.kafka.config.ListenerConfigs;
 import io.embeddedcluster.internal.kafka.config.TopicConfig;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.ShownMetadata;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
@@ -42,9 +43,9 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
 
     private final BrokerRegistration broker;
     private final Supplier<BrokerConfig> config;
-    private final Supplier<MetadataImage> image;
+    private final ShownMetadata image;
 
-    DescribeConfigsHandler(BrokerRegistration broker, Supplier<BrokerConfig> config, Supplier<MetadataImage> image) {
+    DescribeConfigsHandler(BrokerRegistration broker, Supplier<BrokerConfig> config, ShownMetadata image) {
         super(ApiKey.DESCRIBE_CONFIGS, DescribeConfigsRequest.TYPE);
         this.broker = broker;
         this.config = config;
@@ -58,14 +59,15 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
             request.refuse(ErrorCode.INVALID_REQUEST); // as in Kafka, for the whole request
             return;
         }
+        MetadataImage known = image.to(request.context().clientId());
         request.respond(new DescribeConfigsResponse()
                 .results(body.resources().stream()
-                        .map(resource -> describe(resource, body, request.rights()))
+                        .map(resource -> describe(resource, body, request.rights(), known))
                         .toList()));
     }
 
     private DescribeConfigsResult describe(
-            DescribeConfigsResource resource, DescribeConfigsRequest request, Rights rights) {
+            DescribeConfigsResource resource, DescribeConfigsRequest request, Rights rights, MetadataImage known) {
         String name = resource.resourceName();
         ErrorCode refusal = new ConfigResource(resource.resourceType(), name).check(DESCRIBE_CONFIGS, rights);
         if (refusal != ErrorCode.NONE) {
@@ -73,7 +75,7 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
         }
         return switch (resource.resourceType()) {
             case ResourceType.TOPIC -> {
-                Optional<TopicImage> topic = image.get().topic(name);
+                Optional<TopicImage> topic = known.topic(name);
                 yield topic.isEmpty()
                         ? refuse(resource, TopicName.errorIfMissing(name), null)
                         : shown(
@@ -100,12 +102,9 @@ public final class DescribeConfigsHandler extends RequestHandler<DescribeConfigs
             case ResourceType.GROUP ->
                 name.isEmpty()
                         ? refuse(resource, ErrorCode.INVALID_REQUEST, "Group name must not be empty")
-                        : shown(
-                                resource,
-                                GroupConfig.entries(image.get().configs().group(name), config.get()),
-                                request);
+                        : shown(resource, GroupConfig.entries(known.configs().group(name), config.get()), request);
             case ResourceType.CLIENT_METRICS -> {
-                SortedMap<String, String> set = image.get().configs().clientMetrics(name);
+                SortedMap<String, String> set = known.configs().clientMetrics(name);
                 yield name.isEmpty()
                         ? refuse(
                                 resource,

@@ -40,11 +40,19 @@ public final class ConsumerGroupDescribeHandler
 
     private final Supplier<MetadataImage> image;
     private final CoordinatorRuntime<GroupShard> groups;
+    private final boolean isEnabled;
 
-    ConsumerGroupDescribeHandler(Supplier<MetadataImage> image, CoordinatorRuntime<GroupShard> groups) {
+    ConsumerGroupDescribeHandler(
+            Supplier<MetadataImage> image, CoordinatorRuntime<GroupShard> groups, boolean isEnabled) {
         super(ApiKey.CONSUMER_GROUP_DESCRIBE, ConsumerGroupDescribeRequest.TYPE);
         this.image = image;
         this.groups = groups;
+        this.isEnabled = isEnabled;
+    }
+
+    @Override
+    protected ErrorCode authorize(Request<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> request) {
+        return isEnabled ? ErrorCode.NONE : ErrorCode.UNSUPPORTED_VERSION;
     }
 
     @Override

@@ -44,14 +44,19 @@ public final class ConsumerGroupHeartbeatHandler
     private static final int NOT_SAID = -1;
 
     private final CoordinatorRuntime<GroupShard> groups;
+    private final boolean isEnabled;
 
-    ConsumerGroupHeartbeatHandler(CoordinatorRuntime<GroupShard> groups) {
+    ConsumerGroupHeartbeatHandler(CoordinatorRuntime<GroupShard> groups, boolean isEnabled) {
         super(ApiKey.CONSUMER_GROUP_HEARTBEAT, ConsumerGroupHeartbeatRequest.TYPE);
         this.groups = groups;
+        this.isEnabled = isEnabled;
     }
 
     @Override
     protected ErrorCode authorize(Request<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> request) {
+        if (!isEnabled) {
+            return ErrorCode.UNSUPPORTED_VERSION;
+        }
         ErrorCode error = request.rights().check(READ, GROUP, request.body().groupId());
         List<String> topics = request.body().subscribedTopicNames();
         if (error == ErrorCode.NONE && topics != null) {

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  * @param appender knows the transaction markers in the logs
  * @param topicCreator creates a missing internal topic
  * @param delayed holds requests that wait for an internal topic; woken for its partition 0 when the metadata changes
+ * @param hasConsumerProtocol whether the broker serves the groups of KIP-848
  */
 public record GroupHandlers(
         Clock clock,
@@ -32,7 +33,8 @@ public record GroupHandlers(
         TransactionVerifier verifier,
         ReplicaAppender appender,
         Consumer<String> topicCreator,
-        DelayedOperations delayed)
+        DelayedOperations delayed,
+        boolean hasConsumerProtocol)
         implements HandlerGroup {
 
     @Override
@@ -49,7 +51,7 @@ public record GroupHandlers(
         dispatcher.register(new ListGroupsHandler(groups));
         dispatcher.register(new DescribeGroupsHandler(groups));
         dispatcher.register(new DeleteGroupsHandler(groups));
-        dispatcher.register(new ConsumerGroupHeartbeatHandler(groups));
-        dispatcher.register(new ConsumerGroupDescribeHandler(image, groups));
+        dispatcher.register(new ConsumerGroupHeartbeatHandler(groups, hasConsumerProtocol));
+        dispatcher.register(new ConsumerGroupDescribeHandler(image, groups, hasConsumerProtocol));
     }
 }

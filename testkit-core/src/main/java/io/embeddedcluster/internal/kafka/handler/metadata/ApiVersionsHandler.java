@@ -24,9 +24,6 @@ import java.util.regex.Pattern;
  *   <li>5: the client can send the cluster id and node id that it expects; another broker sends it back to its bootstrap servers
  * </ul>
  *
- * <p>Not modelled: all features except those of {@link BrokerFeature}. No other feature is supported or finalized, so clients use no
- * protocol that depends on one.
- *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-511%3A+Collect+and+Expose+Client%27s+Name+and+Version+in+the+Brokers
  *     KIP-511
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-1242:+Detection+and+handling+of+misrouted+connections
@@ -89,11 +86,12 @@ public final class ApiVersionsHandler extends RequestHandler<ApiVersionsRequest,
     private void addFeatures(short version, ApiVersionsResponse response) {
         response.finalizedFeaturesEpoch(0);
         for (BrokerFeature feature : features) {
-            if (version >= 4) { // KAFKA-17011: clients before that cannot read a feature that may be off
+            if (version >= 4
+                    || feature.lowest() > 0) { // KAFKA-17011: clients before that cannot read a feature that may be off
                 response.supportedFeatures()
                         .add(new ApiVersionsResponse.SupportedFeatureKey()
                                 .name(feature.name())
-                                .minVersion((short) 0)
+                                .minVersion(feature.lowest())
                                 .maxVersion(feature.highest()));
             }
             if (feature.level() > 0) {

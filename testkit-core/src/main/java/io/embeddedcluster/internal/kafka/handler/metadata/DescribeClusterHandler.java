@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.kafka.handler.metadata;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.ShownMetadata;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
@@ -33,20 +34,24 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
 
-    private final Supplier<MetadataImage> image;
+    private final ShownMetadata image;
     private final Supplier<List<BrokerRegistration>> stoppedBrokers;
+    private final ReportedController controller;
 
-    public DescribeClusterHandler(Supplier<MetadataImage> image, Supplier<List<BrokerRegistration>> stoppedBrokers) {
+    DescribeClusterHandler(
+            ShownMetadata image, Supplier<List<BrokerRegistration>> stoppedBrokers, ReportedController controller) {
         super(ApiKey.DESCRIBE_CLUSTER, DescribeClusterRequest.TYPE);
         this.image = image;
         this.stoppedBrokers = stoppedBrokers;
+        this.controller = controller;
     }
 
     @Override
     public void handle(Request<DescribeClusterRequest, DescribeClusterResponse> request) {
         byte endpointType = request.body().endpointType();
         if (endpointType == BROKERS) {
-            request.respond(describe(image.get(), request.body(), request.rights(), request.listener()));
+            request.respond(describe(
+                    image.to(request.context().clientId()), request.body(), request.rights(), request.listener()));
         } else if (endpointType == CONTROLLERS) {
             request.respond(refuse(
                     ErrorCode.MISMATCHED_ENDPOINT_TYPE, "This is a broker, and the request asks for controllers."));
@@ -69,12 +74,16 @@ public final class DescribeClusterHandler extends RequestHandler<DescribeCluster
             MetadataImage image, DescribeClusterRequest request, Rights rights, String listener) {
         DescribeClusterResponse response = new DescribeClusterResponse()
                 .clusterId(image.clusterId())
-                .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER)
+                .controllerId(controller.in(image))
                 .clusterAuthorizedOperations(
                         request.includeClusterAuthorizedOperations()
                                 ? rights.operationsOnCluster()
                                 : Rights.NOT_REQUESTED);
-        List<BrokerRegistration> fenced = request.includeFencedBrokers() ? stoppedBrokers.get() : List.of();
+        List<BrokerRegistration> fenced = request.includeFencedBrokers()
+                ? stoppedBrokers.get().stream()
+                        .filter(broker -> !image.isAlive(broker.nodeId()))
+                        .toList()
+                : List.of();
         Stream.concat(image.brokers().values().stream(), fenced.stream())
                 .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
                 .forEach(broker -> response.brokers()

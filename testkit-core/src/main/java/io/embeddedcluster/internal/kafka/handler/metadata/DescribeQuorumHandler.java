@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.kafka.handler.metadata;
 
 import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
 
+import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -14,21 +15,25 @@ import io.embeddedcluster.internal.kafka.wire.message.DescribeQuorumResponse.Par
 import io.embeddedcluster.internal.kafka.wire.message.DescribeQuorumResponse.ReplicaState;
 import io.embeddedcluster.internal.kafka.wire.message.DescribeQuorumResponse.TopicData;
 import io.embeddedcluster.internal.zookeeper.client.ServerStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * Describes the servers that store the metadata. In Kafka they are KRaft controllers with their own log. Here they are the ensemble: the
- * response has zxids as offsets, and the upper half of a zxid is the leader epoch.
+ * response has zxids as offsets, and the upper half of a zxid is the leader epoch. As in a cluster with separate controllers, the servers have other ids
+ * than the brokers, and the running brokers are observers.
  *
  * <p>Served versions: 0–2 (Apache Kafka 4.4: 0–2).
  * <ul>
  *   <li>2: a list of the servers
  * </ul>
  *
- * <p>Not modelled: times of the last fetch, directory ids, listeners; quorum nodes that were added while the broker ran.
+ * <p>Not modelled: the lag of brokers, directory ids, listeners; quorum nodes that were added while the broker ran.
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-595%3A+A+Raft+Protocol+for+the+Metadata+Quorum KIP-595
  */
@@ -40,10 +45,12 @@ public final class DescribeQuorumHandler extends RequestHandler<DescribeQuorumRe
     private static final long UNKNOWN = -1;
 
     private final Ensemble ensemble;
+    private final Supplier<MetadataImage> image;
 
-    DescribeQuorumHandler(Ensemble ensemble) {
+    DescribeQuorumHandler(Ensemble ensemble, Supplier<MetadataImage> image) {
         super(ApiKey.DESCRIBE_QUORUM, DescribeQuorumRequest.TYPE);
         this.ensemble = ensemble;
+        this.image = image;
     }
 
     @Override
@@ -73,19 +80,22 @@ public final class DescribeQuorumHandler extends RequestHandler<DescribeQuorumRe
                 && request.topics().get(0).partitions().get(0).partitionIndex() == 0;
     }
 
-    private static DescribeQuorumResponse response(SortedMap<Integer, Optional<ServerStatus>> servers) {
+    private DescribeQuorumResponse response(SortedMap<Integer, Optional<ServerStatus>> servers) {
         PartitionData partition = new PartitionData().errorMessage(null);
         Optional<Map.Entry<Integer, Optional<ServerStatus>>> leader = servers.entrySet().stream()
                 .filter(server -> LEADING.contains(mode(server.getValue())))
-                .findFirst();
+                // A leader that was cut off does not know its successor at once.
+                .max(Comparator.comparingLong(server -> zxid(server.getValue())));
         if (leader.isPresent()) {
             long zxid = zxid(leader.get().getValue());
+            List<ReplicaState> observers = new ArrayList<>(replicas(servers, true));
+            image.get().brokers().keySet().forEach(nodeId -> observers.add(replica(nodeId, zxid)));
             partition
                     .leaderId(leader.get().getKey())
                     .leaderEpoch((int) (zxid >>> Integer.SIZE))
                     .highWatermark(zxid)
                     .currentVoters(replicas(servers, false))
-                    .observers(replicas(servers, true));
+                    .observers(observers);
         } else {
             partition.errorCode(ErrorCode.LEADER_NOT_AVAILABLE.code());
         }
@@ -96,12 +106,20 @@ public final class DescribeQuorumHandler extends RequestHandler<DescribeQuorumRe
     }
 
     /** A server that does not answer counts as a voter, because most servers are voters. */
-    private static List<ReplicaState> replicas(
-            SortedMap<Integer, Optional<ServerStatus>> servers, boolean areObservers) {
+    private List<ReplicaState> replicas(SortedMap<Integer, Optional<ServerStatus>> servers, boolean areObservers) {
         return servers.entrySet().stream()
                 .filter(server -> mode(server.getValue()).equals(OBSERVER) == areObservers)
-                .map(server -> new ReplicaState().replicaId(server.getKey()).logEndOffset(zxid(server.getValue())))
+                .map(server -> replica(server.getKey(), zxid(server.getValue())))
                 .toList();
+    }
+
+    private ReplicaState replica(int nodeId, long zxid) {
+        long heardMillis = zxid == UNKNOWN ? UNKNOWN : ensemble.host().clock().wallMillis();
+        return new ReplicaState()
+                .replicaId(nodeId)
+                .logEndOffset(zxid)
+                .lastFetchTimestamp(heardMillis)
+                .lastCaughtUpTimestamp(heardMillis);
     }
 
     private static String mode(Optional<ServerStatus> status) {

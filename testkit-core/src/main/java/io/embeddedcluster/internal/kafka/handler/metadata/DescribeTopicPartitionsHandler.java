@@ -6,6 +6,7 @@ import static io.embeddedcluster.internal.kafka.acl.ResourceKind.TOPIC;
 import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.metadata.ShownMetadata;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,20 +39,21 @@ public final class DescribeTopicPartitionsHandler
     /** Kafka's default of {@code max.request.partition.size.limit}. */
     static final int MAX_PARTITIONS = 2000;
 
-    private final Supplier<MetadataImage> image;
+    private final ShownMetadata image;
 
-    public DescribeTopicPartitionsHandler(Supplier<MetadataImage> image) {
+    public DescribeTopicPartitionsHandler(ShownMetadata image) {
         super(ApiKey.DESCRIBE_TOPIC_PARTITIONS, DescribeTopicPartitionsRequest.TYPE);
         this.image = image;
     }
 
     @Override
     public void handle(Request<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse> request) {
+        MetadataImage shown = image.to(request.context().clientId());
         DescribeTopicPartitionsRequest body = request.body();
         boolean all = body.topics().isEmpty();
         SortedSet<String> names = new TreeSet<>();
         if (all) {
-            names.addAll(image.get().topics().keySet());
+            names.addAll(shown.topics().keySet());
         } else {
             body.topics().forEach(topic -> names.add(topic.name()));
         }
@@ -75,7 +76,7 @@ public final class DescribeTopicPartitionsHandler
             request.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
             return;
         }
-        DescribeTopicPartitionsResponse response = page(image.get(), names, cursor, limit, !all);
+        DescribeTopicPartitionsResponse response = page(shown, names, cursor, limit, !all);
         response.topics()
                 .forEach(topic -> topic.topicAuthorizedOperations(
                         rights.operationsOn(TOPIC, Objects.requireNonNull(topic.name()))));

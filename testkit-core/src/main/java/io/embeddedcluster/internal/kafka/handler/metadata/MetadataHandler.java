@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.metadata.ShownMetadata;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicName;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,9 +46,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetadataHandler extends RequestHandler<MetadataRequest, MetadataResponse> {
 
-    private final Supplier<MetadataImage> image;
+    private final ShownMetadata image;
     private final BiFunction<String, IntPredicate, ErrorCode> autoCreation;
     private final boolean createsTopics;
+    private final ReportedController controller;
 
     /**
      * Makes the handler.
@@ -56,14 +57,16 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
      * @param autoCreation creates a missing topic if the quota admits its partitions, and returns the error for the client until the topic exists
      * @param createsTopics whether the configs allow this
      */
-    public MetadataHandler(
-            Supplier<MetadataImage> image,
+    MetadataHandler(
+            ShownMetadata image,
             BiFunction<String, IntPredicate, ErrorCode> autoCreation,
-            boolean createsTopics) {
+            boolean createsTopics,
+            ReportedController controller) {
         super(ApiKey.METADATA, MetadataRequest.TYPE);
         this.image = image;
         this.autoCreation = autoCreation;
         this.createsTopics = createsTopics;
+        this.controller = controller;
     }
 
     @Override
@@ -71,7 +74,7 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
         if (request.version() < 12 && namesTopicsById(request.body())) {
             request.respond(refuseAll(request.body(), ErrorCode.INVALID_REQUEST));
         } else {
-            request.respond(describe(image.get(), request));
+            request.respond(describe(image.to(request.context().clientId()), request));
         }
     }
 
@@ -100,9 +103,8 @@ public final class MetadataHandler extends RequestHandler<MetadataRequest, Metad
     private MetadataResponse describe(MetadataImage image, Request<MetadataRequest, MetadataResponse> asked) {
         MetadataRequest request = asked.body();
         Rights rights = asked.rights();
-        MetadataResponse response = new MetadataResponse()
-                .clusterId(image.clusterId())
-                .controllerId(image.isAlive(image.controllerId()) ? image.controllerId() : MetadataImage.NO_CONTROLLER);
+        MetadataResponse response =
+                new MetadataResponse().clusterId(image.clusterId()).controllerId(controller.in(image));
         image.brokers().values().forEach(broker -> response.brokers().add(describe(broker, asked.listener())));
         response.topics().addAll(topics(image, asked.version(), request, rights, asked.meter()));
         if (request.includeClusterAuthorizedOperations()) {

@@ -4,9 +4,11 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.ShownMetadata;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
+import io.embeddedcluster.internal.kafka.znode.BrokerRemovals;
 import io.embeddedcluster.internal.zookeeper.client.ZkServerAddress;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -21,7 +23,9 @@ import java.util.function.Supplier;
  * @param config the broker's configs
  * @param quorum the addresses of the ZooKeeper ensemble
  * @param image returns the newest metadata image
+ * @param shown returns the image that a client sees
  * @param stoppedBrokers returns the brokers of the cluster that this image lacks
+ * @param removals unregisters stopped brokers
  * @param autoCreation creates a missing topic if the configs allow that, and returns the error for the client until the topic exists
  */
 public record MetadataHandlers(
@@ -30,7 +34,9 @@ public record MetadataHandlers(
         BrokerConfig config,
         List<ZkServerAddress> quorum,
         Supplier<MetadataImage> image,
+        ShownMetadata shown,
         Supplier<List<BrokerRegistration>> stoppedBrokers,
+        BrokerRemovals removals,
         BiFunction<String, IntPredicate, ErrorCode> autoCreation)
         implements HandlerGroup {
 
@@ -40,9 +46,11 @@ public record MetadataHandlers(
         // ApiVersions shows the handlers of all groups, including groups that register later.
         dispatcher.register(new ApiVersionsHandler(dispatcher, () -> image.get().clusterId(), nodeId, features));
         dispatcher.register(new UpdateFeaturesHandler(features));
-        dispatcher.register(new MetadataHandler(image, autoCreation, config.isAutoCreateTopicsEnabled()));
-        dispatcher.register(new DescribeClusterHandler(image, stoppedBrokers));
-        dispatcher.register(new DescribeTopicPartitionsHandler(image));
-        dispatcher.register(new DescribeQuorumHandler(new Ensemble(host, quorum)));
+        ReportedController controller = new ReportedController(config.release(), host.random("reported-controller"));
+        dispatcher.register(new MetadataHandler(shown, autoCreation, config.isAutoCreateTopicsEnabled(), controller));
+        dispatcher.register(new DescribeClusterHandler(shown, stoppedBrokers, controller));
+        dispatcher.register(new UnregisterBrokerHandler(removals));
+        dispatcher.register(new DescribeTopicPartitionsHandler(shown));
+        dispatcher.register(new DescribeQuorumHandler(new Ensemble(host, quorum), image));
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses to change the level of a feature, because each feature is a config that brokers read at their start. A request for the present
+ * Refuses to change the level of a feature, because brokers read the levels at their start. A request for the present
  * levels succeeds.
  *
  * <p>Served versions: 0–2 (Apache Kafka 4.4: 0–2).
@@ -53,7 +53,7 @@ public final class UpdateFeaturesHandler extends RequestHandler<UpdateFeaturesRe
             request.respond(response(ErrorCode.INVALID_UPDATE_VERSION)
                     .errorMessage("Level " + refused.get().maxVersionLevel() + " of "
                             + refused.get().feature() + " is not the present level (expected: one of " + features
-                            + "; to change a level, set the broker config with the same name)"));
+                            + "; kafkaVersion and the broker configs set the levels)"));
             return;
         }
         UpdateFeaturesResponse response = response(ErrorCode.NONE);

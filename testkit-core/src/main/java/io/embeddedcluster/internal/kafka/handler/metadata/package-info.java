@@ -1,5 +1,5 @@
 /**
- * Requests about the cluster: ApiVersions, Metadata, DescribeCluster, DescribeTopicPartitions, DescribeQuorum and UpdateFeatures.
+ * Requests about the cluster: ApiVersions, Metadata, DescribeCluster, DescribeTopicPartitions, DescribeQuorum, UpdateFeatures and UnregisterBroker.
  *
  * <p>Each API key has one handler. Almost all answer at once from the broker's metadata image. Entry class: {@link
  * io.embeddedcluster.internal.kafka.handler.metadata.MetadataHandlers}. Threading: the broker's event loop.

@@ -4,6 +4,8 @@ import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
 
 import io.embeddedcluster.internal.kafka.controller.Reassignments;
 import io.embeddedcluster.internal.kafka.controller.ReplicaTarget;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRequestHandler;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -33,7 +35,7 @@ public final class AlterPartitionReassignmentsHandler
 
     private final Reassignments reassignments;
 
-    AlterPartitionReassignmentsHandler(Reassignments reassignments, ControllerForwarding forwarding) {
+    AlterPartitionReassignmentsHandler(Reassignments reassignments, ControllerRoute forwarding) {
         super(
                 ApiKey.ALTER_PARTITION_REASSIGNMENTS,
                 AlterPartitionReassignmentsRequest.TYPE,
@@ -49,7 +51,10 @@ public final class AlterPartitionReassignmentsHandler
     }
 
     @Override
-    void serve(AlterPartitionReassignmentsRequest request, Consumer<AlterPartitionReassignmentsResponse> respond) {
+    protected void serve(
+            Request<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> asked,
+            Consumer<AlterPartitionReassignmentsResponse> respond) {
+        AlterPartitionReassignmentsRequest request = asked.body();
         List<ReplicaTarget> targets = request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .map(partition -> new ReplicaTarget(
@@ -66,7 +71,7 @@ public final class AlterPartitionReassignmentsHandler
     }
 
     @Override
-    IntStream errors(AlterPartitionReassignmentsResponse response) {
+    protected IntStream errors(AlterPartitionReassignmentsResponse response) {
         return IntStream.concat(
                 IntStream.of(response.errorCode()),
                 response.responses().stream()

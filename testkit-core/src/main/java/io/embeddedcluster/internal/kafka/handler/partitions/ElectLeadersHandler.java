@@ -4,6 +4,8 @@ import static io.embeddedcluster.internal.kafka.acl.Operation.ALTER;
 
 import io.embeddedcluster.internal.kafka.controller.ElectionType;
 import io.embeddedcluster.internal.kafka.controller.LeaderElections;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRequestHandler;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
@@ -45,7 +47,7 @@ public final class ElectLeadersHandler extends ControllerRequestHandler<ElectLea
     private final Supplier<MetadataImage> image;
     private final LeaderElections elections;
 
-    ElectLeadersHandler(Supplier<MetadataImage> image, LeaderElections elections, ControllerForwarding forwarding) {
+    ElectLeadersHandler(Supplier<MetadataImage> image, LeaderElections elections, ControllerRoute forwarding) {
         super(ApiKey.ELECT_LEADERS, ElectLeadersRequest.TYPE, ElectLeadersResponse.TYPE, forwarding);
         this.image = image;
         this.elections = elections;
@@ -57,7 +59,9 @@ public final class ElectLeadersHandler extends ControllerRequestHandler<ElectLea
     }
 
     @Override
-    void serve(ElectLeadersRequest request, Consumer<ElectLeadersResponse> respond) {
+    protected void serve(
+            Request<ElectLeadersRequest, ElectLeadersResponse> asked, Consumer<ElectLeadersResponse> respond) {
+        ElectLeadersRequest request = asked.body();
         List<TopicPartitions> named = request.topicPartitions();
         Optional<ElectionType> type = ElectionType.of(request.electionType());
         if (named != null && named.isEmpty()) {
@@ -82,7 +86,7 @@ public final class ElectLeadersHandler extends ControllerRequestHandler<ElectLea
     }
 
     @Override
-    IntStream errors(ElectLeadersResponse response) {
+    protected IntStream errors(ElectLeadersResponse response) {
         return IntStream.concat(
                 IntStream.of(response.errorCode()),
                 response.replicaElectionResults().stream()

@@ -2,6 +2,8 @@ package io.embeddedcluster.internal.kafka.handler.partitions;
 
 import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
 
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRequestHandler;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
@@ -32,7 +34,7 @@ public final class ListPartitionReassignmentsHandler
 
     private final Supplier<MetadataImage> image;
 
-    ListPartitionReassignmentsHandler(Supplier<MetadataImage> image, ControllerForwarding forwarding) {
+    ListPartitionReassignmentsHandler(Supplier<MetadataImage> image, ControllerRoute forwarding) {
         super(
                 ApiKey.LIST_PARTITION_REASSIGNMENTS,
                 ListPartitionReassignmentsRequest.TYPE,
@@ -48,7 +50,10 @@ public final class ListPartitionReassignmentsHandler
     }
 
     @Override
-    void serve(ListPartitionReassignmentsRequest request, Consumer<ListPartitionReassignmentsResponse> respond) {
+    protected void serve(
+            Request<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse> asked,
+            Consumer<ListPartitionReassignmentsResponse> respond) {
+        ListPartitionReassignmentsRequest request = asked.body();
         MetadataImage known = image.get();
         List<ListPartitionReassignmentsTopics> named = request.topics();
         Stream<OngoingTopicReassignment> topics = named == null
@@ -66,7 +71,7 @@ public final class ListPartitionReassignmentsHandler
     }
 
     @Override
-    IntStream errors(ListPartitionReassignmentsResponse response) {
+    protected IntStream errors(ListPartitionReassignmentsResponse response) {
         return IntStream.of(response.errorCode());
     }
 

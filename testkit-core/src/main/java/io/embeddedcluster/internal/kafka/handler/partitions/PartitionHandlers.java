@@ -1,10 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.partitions;
 
-import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.controller.LeaderElections;
 import io.embeddedcluster.internal.kafka.controller.Reassignments;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
-import io.embeddedcluster.internal.kafka.peer.Peers;
 import io.embeddedcluster.internal.kafka.replication.HostedReplicas;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
@@ -13,27 +12,24 @@ import java.util.function.Supplier;
 /**
  * The handlers of requests about leaders and replicas of partitions, with the parts of the broker that they need.
  *
- * @param host the broker's host
  * @param nodeId the broker's node id
  * @param image returns the newest metadata image
  * @param replicas the replicas on this broker
  * @param elections elects leaders if this broker is the controller
  * @param reassignments moves partitions if this broker is the controller
- * @param peers forwards requests to the controller
+ * @param forwarding forwards requests to the controller
  */
 public record PartitionHandlers(
-        Host host,
         int nodeId,
         Supplier<MetadataImage> image,
         HostedReplicas replicas,
         LeaderElections elections,
         Reassignments reassignments,
-        Peers peers)
+        ControllerRoute forwarding)
         implements HandlerGroup {
 
     @Override
     public void registerOn(RequestDispatcher dispatcher) {
-        ControllerForwarding forwarding = new ControllerForwarding(host, image, () -> elections.isController(), peers);
         dispatcher.register(new ElectLeadersHandler(image, elections, forwarding));
         dispatcher.register(new AlterPartitionReassignmentsHandler(reassignments, forwarding));
         dispatcher.register(new ListPartitionReassignmentsHandler(image, forwarding));

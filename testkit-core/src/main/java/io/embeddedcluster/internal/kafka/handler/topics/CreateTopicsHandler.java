@@ -7,11 +7,12 @@ import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.NewTopic;
 import io.embeddedcluster.internal.kafka.controller.NewTopicResult;
 import io.embeddedcluster.internal.kafka.controller.TopicAdmin;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRequestHandler;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Request;
-import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.CreateTopicsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.CreateTopicsRequest.CreatableTopic;
@@ -22,10 +23,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Creates topics, if this broker is the controller.
+ * Lets the controller create topics.
  *
  * <p>Served versions: 2–7 (Apache Kafka 4.4: 2–7).
  * <ul>
@@ -35,22 +38,26 @@ import java.util.stream.Stream;
  *   <li>7: the response contains the topic id
  * </ul>
  *
- * <p>Other brokers answer NOT_CONTROLLER, as in ZooKeeper mode and unlike KRaft mode. Clients then look for the controller.
- *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-525+-+Return+topic+metadata+and+configs+in+CreateTopics+response
  *     KIP-525
  */
-public final class CreateTopicsHandler extends RequestHandler<CreateTopicsRequest, CreateTopicsResponse> {
+public final class CreateTopicsHandler extends ControllerRequestHandler<CreateTopicsRequest, CreateTopicsResponse> {
 
     private final TopicAdmin topicAdmin;
 
-    public CreateTopicsHandler(TopicAdmin topicAdmin) {
-        super(ApiKey.CREATE_TOPICS, CreateTopicsRequest.TYPE);
+    public CreateTopicsHandler(TopicAdmin topicAdmin, ControllerRoute route) {
+        super(ApiKey.CREATE_TOPICS, CreateTopicsRequest.TYPE, CreateTopicsResponse.TYPE, route);
         this.topicAdmin = topicAdmin;
     }
 
     @Override
-    public void handle(Request<CreateTopicsRequest, CreateTopicsResponse> request) {
+    protected IntStream errors(CreateTopicsResponse response) {
+        return response.topics().stream().mapToInt(CreatableTopicResult::errorCode);
+    }
+
+    @Override
+    protected void serve(
+            Request<CreateTopicsRequest, CreateTopicsResponse> request, Consumer<CreateTopicsResponse> respond) {
         CreateTopicsRequest body = request.body();
         List<NewTopic> allowed = new ArrayList<>();
         List<NewTopicResult.Refused> refused = new ArrayList<>();
@@ -67,7 +74,7 @@ public final class CreateTopicsHandler extends RequestHandler<CreateTopicsReques
                 body.validateOnly(),
                 Duration.ofMillis(body.timeoutMs()),
                 partitions -> request.meter().admitsMutation(partitions, request.version() >= 6),
-                request.later(results -> request.respond(response(results, refused, request.rights()))));
+                request.later(results -> respond.accept(response(results, refused, request.rights()))));
     }
 
     /** A topic that is named twice is refused for this reason, whatever the rights are. */

@@ -8,13 +8,14 @@ import io.embeddedcluster.internal.kafka.acl.Rights;
 import io.embeddedcluster.internal.kafka.controller.TopicAdmin;
 import io.embeddedcluster.internal.kafka.controller.TopicDeletionResult;
 import io.embeddedcluster.internal.kafka.controller.TopicReference;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRequestHandler;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.Request;
-import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsRequest;
 import io.embeddedcluster.internal.kafka.wire.message.DeleteTopicsResponse;
@@ -24,11 +25,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Deletes topics, if this broker is the controller. Other brokers answer NOT_CONTROLLER.
+ * Lets the controller delete topics.
  *
  * <p>Served versions: 1–6 (Apache Kafka 4.4: 1–6).
  * <ul>
@@ -39,19 +42,25 @@ import java.util.stream.Stream;
  *
  * @spec https://cwiki.apache.org/confluence/display/KAFKA/KIP-516%3A+Topic+Identifiers KIP-516
  */
-public final class DeleteTopicsHandler extends RequestHandler<DeleteTopicsRequest, DeleteTopicsResponse> {
+public final class DeleteTopicsHandler extends ControllerRequestHandler<DeleteTopicsRequest, DeleteTopicsResponse> {
 
     private final TopicAdmin topicAdmin;
     private final Supplier<MetadataImage> image;
 
-    public DeleteTopicsHandler(TopicAdmin topicAdmin, Supplier<MetadataImage> image) {
-        super(ApiKey.DELETE_TOPICS, DeleteTopicsRequest.TYPE);
+    public DeleteTopicsHandler(TopicAdmin topicAdmin, Supplier<MetadataImage> image, ControllerRoute route) {
+        super(ApiKey.DELETE_TOPICS, DeleteTopicsRequest.TYPE, DeleteTopicsResponse.TYPE, route);
         this.topicAdmin = topicAdmin;
         this.image = image;
     }
 
     @Override
-    public void handle(Request<DeleteTopicsRequest, DeleteTopicsResponse> request) {
+    protected IntStream errors(DeleteTopicsResponse response) {
+        return response.responses().stream().mapToInt(DeletableTopicResult::errorCode);
+    }
+
+    @Override
+    protected void serve(
+            Request<DeleteTopicsRequest, DeleteTopicsResponse> request, Consumer<DeleteTopicsResponse> respond) {
         DeleteTopicsRequest body = request.body();
         List<TopicReference> named = references(body);
         List<TopicReference> allowed = new ArrayList<>();
@@ -66,8 +75,8 @@ public final class DeleteTopicsHandler extends RequestHandler<DeleteTopicsReques
                 allowed,
                 Duration.ofMillis(body.timeoutMs()),
                 partitions -> request.meter().admitsMutation(partitions, request.version() >= 5),
-                request.later(results -> request.respond(response(
-                        Stream.concat(results.stream(), refused.stream()).toList(), request.version()))));
+                request.later(results -> respond.accept(response(
+                        Stream.concat(results.stream(), refused.stream()).toList(), request.versionOfClient()))));
     }
 
     /** A client without the right to describe a topic learns neither whether it exists, nor the name that belongs to an id. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.kafka.fixture.FakeLoop;
 import io.embeddedcluster.internal.kafka.fixture.RecordedStream;
+import io.embeddedcluster.internal.kafka.handler.forwarding.ControllerRoute;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.server.KafkaConnection;
@@ -497,7 +498,8 @@ final class TopicHandlersTest {
             MessageType<R> responseType,
             Consumer<R> callback) {
         RequestDispatcher dispatcher = new RequestDispatcher(broker.host(), id -> Optional.empty());
-        new TopicHandlers(broker.controller().topicAdmin(), broker.topicAlterer(), broker::image)
+        new TopicHandlers(
+                        broker.controller().topicAdmin(), broker.topicAlterer(), broker::image, ControllerRoute.DIRECT)
                 .registerOn(dispatcher);
         RecordedStream client = new RecordedStream(response -> {
             callback.accept(response.read(api, (short) version, responseType));

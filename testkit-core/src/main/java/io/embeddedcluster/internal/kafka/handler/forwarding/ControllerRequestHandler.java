@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.kafka.handler.partitions;
+package io.embeddedcluster.internal.kafka.handler.forwarding;
 
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.server.Request;
@@ -15,16 +15,18 @@ import java.util.stream.IntStream;
  * @param <Q> the request's message
  * @param <R> the response's message
  */
-abstract class ControllerRequestHandler<Q extends WireMessage, R extends WireMessage> extends RequestHandler<Q, R> {
+public abstract class ControllerRequestHandler<Q extends WireMessage, R extends WireMessage>
+        extends RequestHandler<Q, R> {
 
     private final MessageType<R> responseType;
-    private final ControllerForwarding forwarding;
+    private final ControllerRoute route;
 
-    ControllerRequestHandler(
-            ApiKey apiKey, MessageType<Q> requestType, MessageType<R> responseType, ControllerForwarding forwarding) {
+    /** Makes the handler of an API key. */
+    protected ControllerRequestHandler(
+            ApiKey apiKey, MessageType<Q> requestType, MessageType<R> responseType, ControllerRoute route) {
         super(apiKey, requestType);
         this.responseType = responseType;
-        this.forwarding = forwarding;
+        this.route = route;
     }
 
     final MessageType<R> responseType() {
@@ -33,7 +35,7 @@ abstract class ControllerRequestHandler<Q extends WireMessage, R extends WireMes
 
     @Override
     public final void handle(Request<Q, R> request) {
-        forwarding.serve(request, this);
+        route.serve(request, this);
     }
 
     /**
@@ -42,8 +44,8 @@ abstract class ControllerRequestHandler<Q extends WireMessage, R extends WireMes
      * @param respond gets the response once, now or later. It contains {@link ErrorCode#NOT_CONTROLLER} if this broker is no longer the
      *     controller
      */
-    abstract void serve(Q request, Consumer<R> respond);
+    protected abstract void serve(Request<Q, R> request, Consumer<R> respond);
 
     /** {@return all error codes in a response} */
-    abstract IntStream errors(R response);
+    protected abstract IntStream errors(R response);
 }
