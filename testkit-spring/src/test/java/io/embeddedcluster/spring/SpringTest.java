@@ -303,6 +303,22 @@ class SpringTest {
         assertRefused(OfAMethodTestCase.class, "neverRuns", "expected: @EmbeddedCluster on the class");
     }
 
+    @Test
+    void severalKafkaClustersAreRefused() {
+        assertThat(failuresOf(TwoClustersTestCase.class))
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("context has one Kafka cluster"));
+    }
+
+    @SpringBootTest
+    @EmbeddedCluster(name = "east")
+    @EmbeddedCluster(name = "west")
+    static class TwoClustersTestCase {
+
+        @Test
+        void neverRuns() {}
+    }
+
     private static void assertRefused(Class<?> testCase, String... words) {
         assertThat(failuresOf(testCase))
                 .singleElement()
