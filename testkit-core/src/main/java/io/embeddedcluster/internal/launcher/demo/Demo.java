@@ -117,6 +117,7 @@ final class Demo {
     private DemoReport underLoad(Cluster cluster, ExecutorService threads) throws Exception {
         Pipeline pipeline = new Pipeline(TOPIC, COPIES, cluster.clientProperties());
         Future<?> copying = threads.submit(pipeline);
+        cluster.await().group(Pipeline.GROUP).isStable();
         try (Traffic records = traffic(cluster).start();
                 Traffic copies = traffic(cluster).readFrom(cluster, COPIES).start()) {
             progress("a consumer reads the records, and a pipeline copies them");
