@@ -185,6 +185,18 @@ class ZoneTest {
     }
 
     @Test
+    void anEnsembleWithoutBrokersElectsALeaderInAnotherZone() {
+        try (Cluster ensemble = Cluster.builder().brokers(0).quorum(3).zones(3).start()) {
+            QuorumNode leader = ensemble.quorumLeader();
+
+            ensemble.zones().get(leader.id() - 1).kill();
+
+            assertThat(leader.isRunning()).isFalse();
+            assertThat(ensemble.quorumReplicaSet().leader()).isNotEqualTo(leader);
+        }
+    }
+
+    @Test
     void aBrokerWithARackOfItsOwnLiesThereAndAnotherBrokerTakesTheNextZone() throws Exception {
         try (Cluster growing = Cluster.builder()
                 .brokers(3)

@@ -3,6 +3,8 @@ package io.embeddedcluster.internal.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.command.LaunchedSystem;
+import io.embeddedcluster.world.RunningCluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -117,6 +119,16 @@ class MainTest {
     void linesAboutTheClusterLeaveOutWhatTheEngineDoesNotHave() {
         try (Cluster cluster = Cluster.builder().engine("limited").start()) {
             assertThat(KafkaOptions.addresses(cluster)).containsExactly("bootstrap.servers=127.0.0.1:9091");
+        }
+    }
+
+    @Test
+    void linesAboutTheClusterNameTheNodesOfEachZone() {
+        KafkaOptions options = new KafkaOptions();
+        new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs("--brokers", "3", "--zones", "2");
+        LaunchedSystem.Launched launched = options.start(0, false);
+        try (RunningCluster _ = launched.cluster()) {
+            assertThat(launched.lines()).contains("zone.a=broker-1,broker-3,quorum-1", "zone.b=broker-2");
         }
     }
 
