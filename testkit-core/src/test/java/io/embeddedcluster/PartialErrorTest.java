@@ -3,8 +3,10 @@ package io.embeddedcluster;
 import static io.embeddedcluster.fault.KafkaError.GROUP_AUTHORIZATION_FAILED;
 import static io.embeddedcluster.fault.KafkaError.INVALID_RECORD;
 import static io.embeddedcluster.fault.KafkaError.POLICY_VIOLATION;
+import static io.embeddedcluster.fault.KafkaError.PREFERRED_LEADER_NOT_AVAILABLE;
 import static io.embeddedcluster.fault.KafkaError.TOPIC_AUTHORIZATION_FAILED;
 import static io.embeddedcluster.fault.KafkaError.UNKNOWN_LEADER_EPOCH;
+import static io.embeddedcluster.fault.KafkaRequest.ADD_PARTITIONS_TO_TXN;
 import static io.embeddedcluster.fault.KafkaRequest.ALTER_PARTITION_REASSIGNMENTS;
 import static io.embeddedcluster.fault.KafkaRequest.CREATE_PARTITIONS;
 import static io.embeddedcluster.fault.KafkaRequest.CREATE_TOPICS;
@@ -12,6 +14,7 @@ import static io.embeddedcluster.fault.KafkaRequest.DELETE_RECORDS;
 import static io.embeddedcluster.fault.KafkaRequest.DELETE_TOPICS;
 import static io.embeddedcluster.fault.KafkaRequest.DESCRIBE_PRODUCERS;
 import static io.embeddedcluster.fault.KafkaRequest.DESCRIBE_TOPIC_PARTITIONS;
+import static io.embeddedcluster.fault.KafkaRequest.ELECT_LEADERS;
 import static io.embeddedcluster.fault.KafkaRequest.FETCH;
 import static io.embeddedcluster.fault.KafkaRequest.LIST_OFFSETS;
 import static io.embeddedcluster.fault.KafkaRequest.METADATA;
@@ -29,6 +32,11 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.fault.RequestLog;
 import io.embeddedcluster.fault.kafka.KafkaRequestFaults;
+import io.embeddedcluster.internal.kafka.fixture.RawRequest;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.wire.ApiKey;
+import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnRequest;
+import io.embeddedcluster.internal.kafka.wire.message.AddPartitionsToTxnResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +62,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -319,6 +330,38 @@ class PartialErrorTest {
 
         assertThat(outcome(offsets.partitionsToOffsetAndMetadata(hit))).isEqualTo("GroupAuthorizationException");
         assertThat(outcome(offsets.partitionsToOffsetAndMetadata(spared))).isEqualTo("ok");
+    }
+
+    @Test
+    void electionOfOnePartitionFails() throws Exception {
+        requests(ELECT_LEADERS).partition(hit, 1).answer(PREFERRED_LEADER_NOT_AVAILABLE);
+
+        var results = admin.electLeaders(ElectionType.PREFERRED, Set.of(hit0, hit1))
+                .partitions()
+                .get();
+
+        assertThat(results.get(hit0)).containsInstanceOf(ElectionNotNeededException.class);
+        assertThat(results.get(hit1)).containsInstanceOf(PreferredLeaderNotAvailableException.class);
+    }
+
+    @Test
+    void transactionGetsNoPartitionIfOneIsRefused() throws Exception {
+        requests(ADD_PARTITIONS_TO_TXN).partition(hit, 1).answer(TOPIC_AUTHORIZATION_FAILED);
+        var request = new AddPartitionsToTxnRequest()
+                .v3AndBelowTransactionalId("shop")
+                .v3AndBelowTopics(List.of(new AddPartitionsToTxnRequest.AddPartitionsToTxnTopic()
+                        .name(hit)
+                        .partitions(List.of(0, 1))));
+
+        var response = RawRequest.send(
+                cluster.broker(1).address(), ApiKey.ADD_PARTITIONS_TO_TXN, 3, request, AddPartitionsToTxnResponse.TYPE);
+
+        assertThat(response.resultsByTopicV3AndBelow())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.resultsByPartition())
+                        .extracting(partition ->
+                                partition.partitionIndex() + " " + ErrorCode.of(partition.partitionErrorCode()))
+                        .containsExactly("0 OPERATION_NOT_ATTEMPTED", "1 TOPIC_AUTHORIZATION_FAILED"));
     }
 
     @Test

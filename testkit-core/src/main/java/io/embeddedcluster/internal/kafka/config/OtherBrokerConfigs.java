@@ -46,6 +46,9 @@ public final class OtherBrokerConfigs {
 
         /** {@return the words that follow "because"} */
         String reason();
+
+        /** {@return whether this value changes nothing that a client can see} */
+        boolean isHarmless(String value);
     }
 
     /** Each valid value is accepted. */
@@ -54,6 +57,11 @@ public final class OtherBrokerConfigs {
         public String name() {
             return definition.name();
         }
+
+        @Override
+        public boolean isHarmless(String value) {
+            return true;
+        }
     }
 
     /**
@@ -61,7 +69,18 @@ public final class OtherBrokerConfigs {
      *
      * @param harmless matches the values that are accepted nevertheless, because our brokers behave so anyway
      */
-    public record Unsupported(String name, Optional<Pattern> harmless, String reason) implements Entry {}
+    public record Unsupported(String name, Optional<Pattern> harmless, String reason) implements Entry {
+        @Override
+        public boolean isHarmless(String value) {
+            return harmless.isPresent()
+                    && harmless.get().matcher(value.replace(" ", "")).matches();
+        }
+    }
+
+    /** {@return whether the list has this config, and no client can notice this value} */
+    public static boolean hasNoEffect(String name, String value) {
+        return find(name).filter(entry -> entry.isHarmless(value)).isPresent();
+    }
 
     /** {@return all configs of the list, sorted by name} */
     public static Collection<Entry> all() {
@@ -101,10 +120,7 @@ public final class OtherBrokerConfigs {
                     }
                 }
                 case Unsupported entry -> {
-                    String compact = value.replace(" ", "");
-                    if (entry.harmless()
-                            .filter(values -> values.matcher(compact).matches())
-                            .isEmpty()) {
+                    if (!entry.isHarmless(value)) {
                         refusals.add("Broker config " + name + "=" + ShownConfigs.value(name, value)
                                 + " is not supported, because " + entry.reason() + ".");
                     }

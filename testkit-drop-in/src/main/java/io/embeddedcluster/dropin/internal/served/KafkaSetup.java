@@ -68,7 +68,7 @@ public record KafkaSetup(Map<String, String> configs) {
     }
 
     private boolean isPassive(String name) {
-        return PassiveKafkaConfigs.have(name, configs.getOrDefault(name, ""));
+        return !OF_PLACE.matcher(name).matches() && PassiveKafkaConfigs.have(name, configs.getOrDefault(name, ""));
     }
 
     /** {@return the configs that the brokers must obey} */
