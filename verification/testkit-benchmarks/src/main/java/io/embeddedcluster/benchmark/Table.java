@@ -1,6 +1,5 @@
 package io.embeddedcluster.benchmark;
 
-import com.rabbitmq.client.AMQP;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Row;
 import java.util.Locale;
@@ -16,6 +15,7 @@ enum Table {
     SQL,
     DROPIN,
     FAILOVER,
+    MAINTENANCE,
     REDIS,
     RABBITMQ,
     FIND,
@@ -29,6 +29,9 @@ enum Table {
         }
         if (row == Row.FAILOVER) {
             return FAILOVER;
+        }
+        if (row == Row.MAINTENANCE) {
+            return MAINTENANCE;
         }
         if (row == Row.EXPLORED_RUN) {
             return EXPLORATION;

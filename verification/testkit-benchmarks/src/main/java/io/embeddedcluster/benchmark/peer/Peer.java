@@ -11,7 +11,7 @@ public enum Peer {
     KAFKA("Kafka 4.4, 3 + 3", "kafka", Size.THREE_BROKERS),
     /** Kafka as a test would configure it to notice a dead broker soon. Only its failover is measured, because the rest is the same. */
     KAFKA_SHORT("Kafka 4.4 with short timeouts, 3 + 3", "kafka", Size.THREE_BROKERS),
-    /** The engine {@code kafka} of the testkit. Only its start is measured, because the rest is Kafka itself. */
+    /** The engine {@code kafka} of the testkit. Only its start and its restarts are measured, because the rest is Kafka itself. */
     PROCESSES("Kafka 4.4 in processes, 3 + 3", "processes", Size.THREE_BROKERS),
     TESTKIT_ONE("testkit, 1 + 1", "testkit", Size.ONE_BROKER),
     KAFKA_ONE("Kafka 4.4, 1", "kafka", Size.ONE_BROKER),

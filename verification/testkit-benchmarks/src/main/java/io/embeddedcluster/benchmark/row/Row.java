@@ -19,6 +19,7 @@ public enum Row {
     PROGRAM,
     START,
     FAILOVER,
+    MAINTENANCE,
     ENSEMBLE_FAILOVER,
     TOPIC_1,
     TOPIC_100,
@@ -88,7 +89,7 @@ public enum Row {
             return this == FAILOVER;
         }
         if (peer == Peer.PROCESSES) {
-            return this == START;
+            return this == START || this == MAINTENANCE;
         }
         if (peer == Peer.POSTGRES) {
             return this == SQL_ROUND_TRIP || this == SQL_RESTORE;
@@ -110,8 +111,14 @@ public enum Row {
             case CLASS_PATH, LOG_LINES -> !peer.hasProcesses();
             // With JMS, these rows would take two minutes to measure the same broker twice.
             case IDLE, FOOTPRINT -> !peer.hasProcesses() && size.protocol() != Peer.Protocol.JMS;
-            case PROGRAM, HISTORY, EXPLORED_RUN, EXPLORE_SERVICE, EXPLORE_SPRING, EXPLORE_OUTBOX, FIRST_RECORD_JUNIT ->
-                peer == Peer.TESTKIT;
+            case PROGRAM,
+                    MAINTENANCE,
+                    HISTORY,
+                    EXPLORED_RUN,
+                    EXPLORE_SERVICE,
+                    EXPLORE_SPRING,
+                    EXPLORE_OUTBOX,
+                    FIRST_RECORD_JUNIT -> peer == Peer.TESTKIT;
             case FIND_KAFKA, FIND_RABBITMQ, FIND_REDIS, FIND_JMS, FIND_POSTGRES -> peer == Peer.TESTKIT;
             // Kafka needs more open files for this than most machines allow.
             case PARTITIONS_10000 -> peer == Peer.TESTKIT;
@@ -193,6 +200,7 @@ public enum Row {
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
             case FAILOVER -> new Failover();
+            case MAINTENANCE -> new Maintenance();
             case ENSEMBLE_FAILOVER -> new EnsembleFailover();
             case TOPIC_1 -> new TopicCreation(1);
             case TOPIC_100 -> new TopicCreation(100);
