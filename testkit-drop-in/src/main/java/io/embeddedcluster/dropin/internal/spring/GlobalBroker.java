@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.spring;
 
+import io.embeddedcluster.internal.bridge.Bridge;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.internal.config.WrongInputException;
 import java.util.HashMap;
@@ -30,14 +31,13 @@ public final class GlobalBroker {
         Stream.of(ADDRESSES, annotation.bootstrapServersProperty())
                 .filter(name -> !name.isBlank())
                 .forEach(name -> former.put(name, Optional.ofNullable(System.getProperty(name))));
-        DisposableBean broker = (DisposableBean) ServedBroker.start(
+        ServedBroker broker = ServedBroker.start(
                 new BrokerSpec(annotation, UnaryOperator.identity()), Object.class, "Spring's global broker");
+        // Each run of an exploration starts its own global broker, so the renewal has nothing to do.
+        Runnable endOfRenewals = Bridge.lasting().allowRenewal(broker.cluster(), () -> () -> {});
         return () -> {
-            try {
-                broker.destroy();
-            } catch (Exception defect) {
-                Served.keepDefect(defect);
-            }
+            endOfRenewals.run();
+            broker.destroy();
             former.forEach((name, value) ->
                     value.ifPresentOrElse(known -> System.setProperty(name, known), () -> System.clearProperty(name)));
         };

@@ -1,5 +1,6 @@
 package io.embeddedcluster.dropin.internal.spring;
 
+import io.embeddedcluster.Cluster;
 import io.embeddedcluster.dropin.internal.served.RefusedPartException;
 import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.dropin.internal.served.Settings;
@@ -55,16 +56,15 @@ final class ServedBroker {
     /** Starts the brokers, and sets the system properties that Spring Kafka sets. */
     static EmbeddedKafkaBroker start(EmbeddedKafka annotation, UnaryOperator<String> placeholders, Class<?> testClass) {
         return start(
-                new BrokerSpec(annotation, placeholders), testClass, "@EmbeddedKafka of " + testClass.getSimpleName());
-    }
+                new BrokerSpec(annotation, placeholders), testClass, "@EmbeddedKafka of " + testClass.getSimpleName()).proxy; }
 
     /** @param name of the broker, for messages */
-    static EmbeddedKafkaBroker start(BrokerSpec spec, Class<?> testClass, String name) {
+    static ServedBroker start(BrokerSpec spec, Class<?> testClass, String name) {
         try {
             ServedBroker served = new ServedBroker(spec, testClass);
             Served.announce(name + " is served at " + served.getBrokersAsString() + "."
                     + Served.withoutEffect(served.spec.setup().passiveNames()));
-            return served.proxy;
+            return served;
         } catch (IllegalArgumentException refusal) {
             if (WrongInputException.isBehind(refusal)) {
                 throw new WrongInputException(name + " has an error: " + refusal.getMessage(), refusal);
@@ -90,6 +90,10 @@ final class ServedBroker {
 
     synchronized void destroy() {
         brokers.close();
+    }
+
+    Cluster cluster() {
+        return brokers.cluster();
     }
 
     String getBrokersAsString() {
