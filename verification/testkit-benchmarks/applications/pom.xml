@@ -14,7 +14,7 @@
   <name>testkit-benchmark-applications</name>
   <description>Applications and their tests, as users write them. Not published.</description>
 
-  <!-- The benchmark runs these tests, except those of the reports. They must also work with the jars of an earlier commit. -->
+  <!-- The benchmark runs these tests, except those of the reports and of the suite. They must also work with the jars of an earlier commit. -->
   <modules>
     <module>plain</module>
     <module>spring</module>
@@ -22,6 +22,7 @@
     <module>embedded-kafka</module>
     <module>bugs</module>
     <module>reports</module>
+    <module>suite</module>
   </modules>
 
   <properties>

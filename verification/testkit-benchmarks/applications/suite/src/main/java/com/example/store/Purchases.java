@@ -1,0 +1,7 @@
+package com.example.store;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+interface Purchases extends JpaRepository<Purchase, String> {
+    long countByStatus(String status);
+}
