@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.explore;
 
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import io.embeddedcluster.internal.explore.confirm.Flakiness;
 import io.embeddedcluster.internal.explore.confirm.SearchParts;
 import io.embeddedcluster.internal.explore.plan.Baselines;
@@ -94,12 +97,15 @@ public record Exploration(
                 wanted.cases(),
                 selection.spared(calibrated.baselines()).toList(),
                 new Agenda(
-                        wanted, earlier.beside(suite.others()), runs.seed(), selection::wantsPair, suite::lacksFaultAt),
+                        wanted, earlier.beside(suite.others()), runs.seed(), selection::wantsPair, lacksFault(calibrated.baselines())),
                 earlier);
 
-        Duration limit = suite.budget().share(spec.limit(), suite.waitingCount());
+        boolean hasNewMoments = cases.agenda().hasUrgentCase();
+        Duration limit = hasNewMoments
+                ? suite.budget().shareForNewMoments(spec.limit(), suite.waitingCount(), clock.get())
+                : suite.budget().share(spec.limit(), suite.waitingCount());
         lines.rehearses(cases.counts(Map.of()));
-        progress.accept("Exploring " + spec.test() + ": " + way.words() + ", for up to " + limit.toSeconds() + " s");
+        progress.accept("Exploring " + spec.test() + ": " + way.words() + (hasNewMoments && limit.toSeconds() == 0 ? ", with one fault at each new moment" : ", for up to " + limit.toSeconds() + " s"));
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
         Baselines baselines = way.rehearse(calibrated.baselines())
                 .with(CallStatesRun.observe(runs, way.runner(), calibrated.baselines(), way.width() > 1));
@@ -116,5 +122,14 @@ public record Exploration(
         way.endSearch();
 
         return new SummingUp(calibrated, selection, cases, parts, flakiness).of(results);
+    }
+
+    /** {@return whether a moment is work of the application that no earlier test has given a fault} */
+    private Predicate<String> lacksFault(Baselines baselines) {
+        return baselines.moments().stream()
+                .filter(moment -> moment.role().isWork() && !moment.isInput())
+                .map(MomentCounts.Moment::name)
+                .filter(suite::lacksFaultAt)
+                .collect(Collectors.toSet())::contains;
     }
 }

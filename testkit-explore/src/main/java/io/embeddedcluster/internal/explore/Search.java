@@ -63,7 +63,8 @@ final class Search {
 
     /** Even a test that is slower than the limit meets one fault. */
     private boolean mayBeginCase() {
-        return !isStopped && (!parts.isTimeOver() || (results.isEmpty() && open.isEmpty()));
+        boolean isUrgent = agenda.hasUrgentCase() && !parts.suite().budget().isSpent();
+        return !isStopped && (!parts.isTimeOver() || isUrgent || (results.isEmpty() && open.isEmpty()));
     }
 
     private void endNextCase() {

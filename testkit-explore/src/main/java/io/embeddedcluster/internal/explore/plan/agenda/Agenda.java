@@ -105,6 +105,11 @@ public final class Agenda {
         return planned.isEmpty() && (hasFind || furtherCount() == 0);
     }
 
+    /** {@return whether a moment waits for its first fault, which must come even if the time of this test is over} */
+    public boolean hasUrgentCase() {
+        return planned.stream().anyMatch(waiting -> urgentMoments.contains(waiting.moment()));
+    }
+
     /** {@return the number of the cases beyond the plan that wait} */
     public int furtherCount() {
         return onErrorPaths.size() + withLateInput.size() + further.size();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan.agenda;
 
+import java.util.function.UnaryOperator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -63,9 +64,23 @@ public final class Budget {
 
     /** {@return the time for the cases of the next of so many tests} */
     public Duration share(Duration wanted, int testCount) {
-        Optional<Duration> left = limit.map(all -> Collections.max(List.of(Duration.ZERO, all.minus(count(0)))));
-        return left.map(time -> Collections.min(
-                        List.of(wanted, time, Collections.max(List.of(LEAST_SHARE, time.dividedBy(testCount))))))
+        return within(wanted, left -> Collections.max(List.of(LEAST_SHARE, left.dividedBy(testCount))));
+    }
+
+    /**
+     * Returns the same for a test with moments that no fault has met. The later tests have such moments too, so they keep the time for their
+     * preparation, even if no time is left for this test.
+     *
+     * @param preparation of one test
+     */
+    public Duration shareForNewMoments(Duration wanted, int testCount, Duration preparation) {
+        return within(wanted, left -> left.minus(preparation.multipliedBy(testCount - 1L)).dividedBy(testCount));
+    }
+
+    private Duration within(Duration wanted, UnaryOperator<Duration> shareOfLeft) {
+        return limit.map(all -> all.minus(count(0)))
+                .map(left -> Collections.min(List.of(wanted, left, shareOfLeft.apply(left))))
+                .map(share -> share.isNegative() ? Duration.ZERO : share)
                 .orElse(wanted);
     }
 }

@@ -40,6 +40,12 @@ class BudgetTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 60", "3, 20", "4, 7", "6, 0"})
+    void laterTestsKeepTheTimeForTheirPreparation(int testCount, int seconds) {
+        assertThat(budget.shareForNewMoments(MINUTE, testCount, Duration.ofSeconds(30)).toSeconds()).isEqualTo(seconds);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "0", "0.0", "-1", "5m", "1,5"})
     void wrongMinutesAreRefused(String minutes) {
         assertThatIllegalArgumentException()
