@@ -74,7 +74,9 @@ class GlobalBrokerTest {
         Build build = Build.withSwitch(SendingTestCase.class, "lose-,close-,outage,restart-,refuse-,late-request,then");
 
         assertThat(build.failures).as(build.summary()).isEmpty();
-        assertThat(build.summary()).containsPattern("passed: .*late-answer").contains("0 not judged", "3 brokers stand for the one broker");
+        assertThat(build.summary())
+                .containsPattern("passed: .*late-answer")
+                .contains("0 not judged", "3 brokers stand for the one broker");
     }
 
     static class SendingTestCase {

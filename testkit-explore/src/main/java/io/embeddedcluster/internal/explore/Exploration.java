@@ -1,8 +1,5 @@
 package io.embeddedcluster.internal.explore;
 
-import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
 import io.embeddedcluster.internal.explore.confirm.Flakiness;
 import io.embeddedcluster.internal.explore.confirm.SearchParts;
 import io.embeddedcluster.internal.explore.plan.Baselines;
@@ -13,6 +10,7 @@ import io.embeddedcluster.internal.explore.plan.agenda.Agenda;
 import io.embeddedcluster.internal.explore.plan.agenda.EarlierResults;
 import io.embeddedcluster.internal.explore.plan.agenda.Selection;
 import io.embeddedcluster.internal.explore.plan.agenda.Suite;
+import io.embeddedcluster.internal.explore.plan.count.MomentCounts;
 import io.embeddedcluster.internal.explore.run.CallStatesRun;
 import io.embeddedcluster.internal.explore.run.Dispatcher;
 import io.embeddedcluster.internal.explore.run.Runner;
@@ -28,7 +26,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The steps of one exploration. Runs without faults choose the way and give the plan. A search runs the {@link CaseStory} of each case.
@@ -97,7 +97,11 @@ public record Exploration(
                 wanted.cases(),
                 selection.spared(calibrated.baselines()).toList(),
                 new Agenda(
-                        wanted, earlier.beside(suite.others()), runs.seed(), selection::wantsPair, lacksFault(calibrated.baselines())),
+                        wanted,
+                        earlier.beside(suite.others()),
+                        runs.seed(),
+                        selection::wantsPair,
+                        lacksFault(calibrated.baselines())),
                 earlier);
 
         boolean hasNewMoments = cases.agenda().hasUrgentCase();
@@ -105,7 +109,10 @@ public record Exploration(
                 ? suite.budget().shareForNewMoments(spec.limit(), suite.waitingCount(), clock.get())
                 : suite.budget().share(spec.limit(), suite.waitingCount());
         lines.rehearses(cases.counts(Map.of()));
-        progress.accept("Exploring " + spec.test() + ": " + way.words() + (hasNewMoments && limit.toSeconds() == 0 ? ", with one fault at each new moment" : ", for up to " + limit.toSeconds() + " s"));
+        progress.accept("Exploring " + spec.test() + ": " + way.words()
+                + (hasNewMoments && limit.toSeconds() == 0
+                        ? ", with one fault at each new moment"
+                        : ", for up to " + limit.toSeconds() + " s"));
         warning.ifPresent(progress.andThen(printed -> runs.guardStores()));
         Baselines baselines = way.rehearse(calibrated.baselines())
                 .with(CallStatesRun.observe(runs, way.runner(), calibrated.baselines(), way.width() > 1));

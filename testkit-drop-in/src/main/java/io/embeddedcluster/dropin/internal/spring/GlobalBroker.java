@@ -1,7 +1,6 @@
 package io.embeddedcluster.dropin.internal.spring;
 
 import io.embeddedcluster.internal.bridge.Bridge;
-import io.embeddedcluster.dropin.internal.served.Served;
 import io.embeddedcluster.internal.config.WrongInputException;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.kafka.test.context.EmbeddedKafka;
 

@@ -56,7 +56,11 @@ final class ServedBroker {
     /** Starts the brokers, and sets the system properties that Spring Kafka sets. */
     static EmbeddedKafkaBroker start(EmbeddedKafka annotation, UnaryOperator<String> placeholders, Class<?> testClass) {
         return start(
-                new BrokerSpec(annotation, placeholders), testClass, "@EmbeddedKafka of " + testClass.getSimpleName()).proxy; }
+                        new BrokerSpec(annotation, placeholders),
+                        testClass,
+                        "@EmbeddedKafka of " + testClass.getSimpleName())
+                .proxy;
+    }
 
     /** @param name of the broker, for messages */
     static ServedBroker start(BrokerSpec spec, Class<?> testClass, String name) {

@@ -1,12 +1,12 @@
 package io.embeddedcluster.internal.explore.plan.agenda;
 
-import java.util.function.UnaryOperator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The time for all explorations of a JVM. Time in which several explorations run counts once. Threading: any thread. */
 public final class Budget {
@@ -74,7 +74,9 @@ public final class Budget {
      * @param preparation of one test
      */
     public Duration shareForNewMoments(Duration wanted, int testCount, Duration preparation) {
-        return within(wanted, left -> left.minus(preparation.multipliedBy(testCount - 1L)).dividedBy(testCount));
+        return within(
+                wanted,
+                left -> left.minus(preparation.multipliedBy(testCount - 1L)).dividedBy(testCount));
     }
 
     private Duration within(Duration wanted, UnaryOperator<Duration> shareOfLeft) {

@@ -42,7 +42,9 @@ class BudgetTest {
     @ParameterizedTest
     @CsvSource({"1, 60", "3, 20", "4, 7", "6, 0"})
     void laterTestsKeepTheTimeForTheirPreparation(int testCount, int seconds) {
-        assertThat(budget.shareForNewMoments(MINUTE, testCount, Duration.ofSeconds(30)).toSeconds()).isEqualTo(seconds);
+        assertThat(budget.shareForNewMoments(MINUTE, testCount, Duration.ofSeconds(30))
+                        .toSeconds())
+                .isEqualTo(seconds);
     }
 
     @ParameterizedTest
