@@ -85,7 +85,7 @@ class RefusedCallsTest {
                         "topic: empty (expected: a name)",
                         () -> faults.on(broker).request(PRODUCE).topic("")),
                 row(
-                        "requests of PRODUCE do not name a group (expected: a choice by client id or topic or transactional id)",
+                        "requests of PRODUCE do not name a group (expected: a choice by client id or topic or partition or transactional id)",
                         () -> faults.on(broker).request(PRODUCE).group("billing")),
                 row(
                         "requests of MULTI do not name a znode (expected: a choice by session)",

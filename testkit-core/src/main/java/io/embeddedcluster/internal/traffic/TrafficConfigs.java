@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ public record TrafficConfigs(Map<String, Object> cluster, Set<String> addresses,
 
     /** {@return how long a client waits for a silent broker} The client must have accepted these configs. */
     public static Duration requestTimeout(Map<String, Object> configs) {
-        Object millis = configs.get("request.timeout.ms");
+        Object millis = configs.get(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG);
         return millis == null
                 ? DEFAULT_REQUEST_TIMEOUT
                 : Duration.ofMillis(Long.parseLong(millis.toString().strip()));

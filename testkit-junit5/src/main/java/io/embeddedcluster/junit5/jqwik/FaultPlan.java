@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * A sequence of faults, as a value. {@code toString} returns the code that injects the same faults in any test.
  *
- * <p>jqwik chooses up to 4 faults. If a property fails, jqwik removes faults from the plan as long as the property
+ * <p>jqwik chooses up to 4 faults, but no faults of zones. If a property fails, jqwik removes faults from the plan as long as the property
  * still fails. If the reported plan is empty, the faults are not the cause.
  *
  * @param seed selects the nodes that the faults disturb

@@ -161,7 +161,7 @@ class ObservedAnswersTest {
             DescribeQuorumResponse answer = send(ApiKey.DESCRIBE_QUORUM, version, request, DescribeQuorumResponse.TYPE);
             assertThat(answer.topics().get(0).partitions())
                     .singleElement()
-                    .returns(1, DescribeQuorumResponse.PartitionData::leaderId);
+                    .returns(10_001, DescribeQuorumResponse.PartitionData::leaderId);
             assertThat(answer.nodes()).hasSize(version < 2 ? 0 : 1);
         }
     }

@@ -114,7 +114,7 @@ class RefusedCommandsTest {
             drop-request produce broker-1       => no node produce (expected: one of [
             hold-request broker-1               => hold-request broker-1 (expected: hold-request <node> <request> [<choice>...])
             deliver-twice quorum-1 produce      => request: produce (expected: one of connect, create
-            drop-response broker-1 produce twice => choice: twice (expected: once, or one of client-id=, group=, probability=
+            drop-response broker-1 produce twice => choice: twice (expected: once, or one of client-id=, group=, partition=, probability=
             drop-response broker-1 produce topic= => choice: topic= (expected: once, or one of
             drop-response broker-1 produce once times=2 => choice: times=2 (expected: times to be chosen once only)
             lose-request broker-1 create        => request: create (expected: one of produce, fetch

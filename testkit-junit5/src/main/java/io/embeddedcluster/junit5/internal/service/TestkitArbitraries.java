@@ -1,5 +1,6 @@
 package io.embeddedcluster.junit5.internal.service;
 
+import java.util.EnumSet;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.junit5.jqwik.ClusterShape;
 import io.embeddedcluster.junit5.jqwik.FaultPlan;
@@ -20,6 +21,10 @@ public final class TestkitArbitraries implements ArbitraryProvider {
     private static final int MOST_FAULTS = 4;
     private static final int MOST_TRANSACTIONS = 5;
     private static final int MOST_RECORDS = 10;
+
+    /** A plan does not know its cluster, and a cluster without zones refuses the faults of zones. */
+    private static final Set<FaultKind> OF_ANY_CLUSTER = EnumSet.complementOf(
+            EnumSet.of(FaultKind.KILL_ZONE, FaultKind.PAUSE_ZONE, FaultKind.SPLIT_ZONE, FaultKind.LAG_ZONE));
 
     @Override
     public boolean canProvideFor(TypeUsage type) {
@@ -50,7 +55,7 @@ public final class TestkitArbitraries implements ArbitraryProvider {
     private static Arbitrary<FaultPlan> faultPlans() {
         return Combinators.combine(
                         Arbitraries.longs().dontShrink(),
-                        Arbitraries.of(FaultKind.class).list().ofMaxSize(MOST_FAULTS))
+                        Arbitraries.of(OF_ANY_CLUSTER).list().ofMaxSize(MOST_FAULTS))
                 .as(FaultPlan::new);
     }
 
