@@ -84,7 +84,7 @@ public final class ClusterAwait implements Await {
         until("there is a controller", cluster.metadataViews()::hasController);
     }
 
-    /** Waits until all nodes run, each partition has a leader, and all replicas are in sync. */
+    /** Waits until all nodes run, all brokers are registered, each partition has a leader, and all replicas are in sync. */
     @Override
     public void isRecovered() {
         until("all nodes have recovered", ClusterParts.of(cluster).target()::hasRecovered);

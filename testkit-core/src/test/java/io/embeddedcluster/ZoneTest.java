@@ -54,6 +54,26 @@ class ZoneTest {
         assertThat(names(cluster.zone("b"))).containsExactly("broker-2", "broker-5", "quorum-2");
         assertThat(cluster.broker(4).zone()).isEqualTo(cluster.zone("a"));
         assertThat(cluster.describe()).contains("zone-c [broker-3, broker-6, quorum-3]");
+        assertAReplicaInEachZone(topic);
+    }
+
+    @Test
+    void aZoneThatIsDownGetsItsReplicasOfANewTopic() {
+        Zone lost = cluster.zone("c");
+        lost.kill();
+        cluster.await()
+                .until(
+                        "the cluster knows of the loss",
+                        () -> !cluster.describe().contains("still registered"));
+        cluster.await().controller();
+        TopicView topic = cluster.createTopic(TopicSpec.of("during", 6, 3));
+        lost.start();
+        cluster.await().isRecovered();
+        assertAReplicaInEachZone(topic);
+        cluster.deleteTopic("during");
+    }
+
+    private static void assertAReplicaInEachZone(TopicView topic) {
         assertThat(topic.partitions())
                 .allSatisfy(partition -> assertThat(partition.replicas())
                         .extracting(replica ->
@@ -135,6 +155,7 @@ class ZoneTest {
                 .toList();
         assertThat(cluster.zones()).map(ZoneTest::names).contains(killed);
         assertThat(cluster.nodes()).allMatch(ClusterNode::isRunning);
+        assertThat(cluster.brokers()).allMatch(cluster.metadataViews()::isRegistered);
     }
 
     @Test

@@ -100,10 +100,14 @@ final class BrokersTarget extends KafkaTarget {
     @Override
     public boolean hasRecovered() {
         kafka.require(EngineCapability.METADATA, "a wait until the brokers have recovered");
+        List<Integer> brokers = nodes.brokers().stream().map(ClusterNode::id).toList();
         return super.hasRecovered()
-                && nodes.brokers().stream().allMatch(broker -> kafka.topics().isSettled(broker.id()))
+                && brokers.stream()
+                        .allMatch(id ->
+                                kafka.topics().isSettled(id) && kafka.topics().isRegistered(id))
                 && kafka.topics()
                         .metadata()
+                        .filter(known -> known.registered().containsAll(brokers))
                         .filter(known -> known.topics().values().stream().allMatch(this::isWhole))
                         .isPresent();
     }

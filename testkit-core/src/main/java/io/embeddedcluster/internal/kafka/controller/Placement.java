@@ -4,15 +4,20 @@ import io.embeddedcluster.internal.kafka.config.KafkaRelease;
 import io.embeddedcluster.internal.kafka.metadata.BrokerRegistration;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.znode.MetadataWatcher;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The brokers that can get new replicas. As in a KRaft cluster, a stopped broker counts, but gets a replica only if the running brokers are
- * too few.
+ * The brokers that can get new replicas. As in a KRaft cluster, a stopped broker counts, but gets a replica only if the running brokers, or
+ * their racks, are too few.
  *
  * @param stopped empty in a release with ZooKeeper
  */
@@ -38,20 +43,33 @@ record Placement(MetadataImage image, List<BrokerRegistration> stopped) {
      */
     SortedMap<Integer, List<Integer>> assign(int partitionCount, int replicationFactor, RandomGenerator random) {
         Comparator<Integer> eligibleFirst = Comparator.comparing(nodeId -> !image.isEligibleForIsr(nodeId));
-        long eligibleCount = image.brokers().keySet().stream()
-                .filter(image::isEligibleForIsr)
-                .count();
-        List<BrokerRegistration> chosen = Stream.concat(image.brokers().values().stream(), stopped.stream())
-                .sorted(Comparator.comparing(BrokerRegistration::nodeId, eligibleFirst))
-                .limit(Math.max(eligibleCount, replicationFactor))
-                .sorted(Comparator.comparingInt(BrokerRegistration::nodeId))
-                .toList();
         SortedMap<Integer, List<Integer>> replicas =
-                ReplicaAssigner.random(chosen, random).assign(partitionCount, replicationFactor);
-        if (eligibleCount < replicationFactor) {
-            replicas.replaceAll((partition, nodeIds) ->
-                    nodeIds.stream().sorted(eligibleFirst).toList());
-        }
+                ReplicaAssigner.random(candidates(replicationFactor), random).assign(partitionCount, replicationFactor);
+        replicas.replaceAll(
+                (_, nodeIds) -> nodeIds.stream().sorted(eligibleFirst).toList());
         return replicas;
+    }
+
+    /** {@return the brokers that can lead, and as many others as the replicas need to lie in different racks and on different brokers} */
+    private Collection<BrokerRegistration> candidates(int replicationFactor) {
+        Map<Boolean, List<BrokerRegistration>> byEligibility = Stream.concat(
+                        image.brokers().values().stream(), stopped.stream())
+                .collect(Collectors.partitioningBy(broker -> image.isEligibleForIsr(broker.nodeId())));
+        List<BrokerRegistration> others = byEligibility.getOrDefault(false, List.of());
+        SortedSet<BrokerRegistration> chosen = new TreeSet<>(Comparator.comparingInt(BrokerRegistration::nodeId));
+        chosen.addAll(byEligibility.getOrDefault(true, List.of()));
+        SortedSet<String> racks =
+                new TreeSet<>(chosen.stream().map(ReplicaAssigner::rack).toList());
+        for (BrokerRegistration other : others) {
+            if (racks.size() < replicationFactor && racks.add(ReplicaAssigner.rack(other))) {
+                chosen.add(other);
+            }
+        }
+        for (BrokerRegistration other : others) {
+            if (chosen.size() < replicationFactor) {
+                chosen.add(other);
+            }
+        }
+        return chosen;
     }
 }

@@ -55,7 +55,7 @@ public final class ReplicaAssigner {
         return alternating;
     }
 
-    private static String rack(BrokerRegistration broker) {
+    static String rack(BrokerRegistration broker) {
         return Objects.requireNonNullElse(broker.rack(), "");
     }
 
