@@ -1,11 +1,11 @@
 package io.embeddedcluster.junit5.internal.service;
 
-import java.util.EnumSet;
 import io.embeddedcluster.fault.FaultKind;
 import io.embeddedcluster.junit5.jqwik.ClusterShape;
 import io.embeddedcluster.junit5.jqwik.FaultPlan;
 import io.embeddedcluster.junit5.jqwik.Workload;
 import io.embeddedcluster.junit5.jqwik.Workload.Transaction;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
