@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 
-/** What has become of the records of a {@link Traffic}. Immutable. */
+/** The result of a {@link Traffic}: its counts, pauses and checks. Immutable. */
 public final class TrafficReport {
 
     /**
-     * What the checks judge.
+     * The facts that the checks judge.
      *
      * @param movedPartitions the partitions that have got another leader
      * @param faults a sentence that names the faults

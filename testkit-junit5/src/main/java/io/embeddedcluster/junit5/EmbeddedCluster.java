@@ -68,7 +68,7 @@ public @interface EmbeddedCluster {
     int CONFIGURED = Integer.MIN_VALUE;
 
     /**
-     * {@return a word in lower case that tells this cluster from the other Kafka clusters of the test, such as {@code east}. The nodes then
+     * {@return a word in lower case that is unique among the Kafka clusters of the test, such as {@code east}. The nodes then
      * have names such as {@code east-broker-1}, and {@link ClusterName} selects the cluster for a parameter or field.}
      */
     String name() default "";

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentMicros on the clock of the journal
  * @param answeredMicros when the producer has reported the result; until then, as {@code sentMicros}
- * @param acknowledged where the producer has reported the record
+ * @param acknowledged the position that the producer has reported
  * @param failure the exception that the producer has reported instead
- * @param read where the consumer has first read the record
+ * @param read the position at which the consumer has first read the record
  * @param overtakenBy the highest number of the same key that the consumer had read before; -1 if it had read no higher number
  */
 record Fate(

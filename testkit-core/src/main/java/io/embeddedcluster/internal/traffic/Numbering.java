@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys and values of one traffic. Records are numbered from 0, and take the keys in turn.
  *
- * @param name tells these records from those of other producers, also from the records of an earlier run in the same topic
+ * @param name distinguishes these records from those of other producers, also from the records of an earlier run in the same topic
  * @param keys one key for each partition
  */
 public record Numbering(String name, List<String> keys) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * What the configs of a producer leave to chance when a partition gets another leader. Each reason is a sentence.
+ * The promises that the configs of a producer can break when a partition gets another leader. Each reason is a sentence.
  *
  * @param mayLose why an acknowledged record can be lost
  * @param mayDouble why a record can be written twice

@@ -22,10 +22,10 @@ public final class Verdict {
      */
     public record Breach(int recordCount, List<Anomaly> anomalies) {}
 
-    /** The records that one anomaly tells together. */
+    /** One anomaly reports all records that have the same place and reason. */
     private record Group(String place, String reason) {}
 
-    /** @param example tells more about this record */
+    /** @param example the details of this record */
     private record Case(Fate fate, Group group, String example) {}
 
     private final String written;

@@ -109,7 +109,7 @@ public final class ClusterDeclaration<C extends RunningCluster> {
         return store(system, context);
     }
 
-    /** {@return a text that tells this cluster from the other clusters of its test} */
+    /** {@return a text that distinguishes this cluster from the other clusters of its test} */
     public String label() {
         return system.annotation().getSimpleName() + " " + system.clusterName();
     }

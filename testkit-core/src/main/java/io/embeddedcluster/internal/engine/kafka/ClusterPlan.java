@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /**
  * The settings of a cluster.
  *
- * @param name tells the cluster from other Kafka clusters of a test; empty for no name
+ * @param name distinguishes the cluster from other Kafka clusters of a test; empty for no name
  * @param brokers number of brokers, 0 to {@value #MAX_BROKERS}
  * @param firstBrokerId node id of the first broker, 0 to {@value #MAX_FIRST_BROKER_ID}; the other brokers have the next ids
  * @param quorum number of voting quorum nodes, 1 to {@value #MAX_QUORUM}; 0 if the quorum is outside of this cluster

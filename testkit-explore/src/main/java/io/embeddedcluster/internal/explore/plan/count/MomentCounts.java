@@ -62,7 +62,7 @@ public record MomentCounts(
             return traits.contains(FaultType.Trait.LASTS_LONG);
         }
 
-        /** {@return whether the fault comes only where the test sends its input} */
+        /** {@return whether the fault comes only at the sends of the test} */
         boolean addsInput() {
             return traits.contains(FaultType.Trait.ADDS_INPUT);
         }
