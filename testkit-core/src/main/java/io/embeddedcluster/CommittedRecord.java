@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -163,6 +164,24 @@ public final class CommittedRecord {
     /** {@return the value of the last header with this key, as UTF-8 text; empty if there is no such header, or if it has no value} */
     public Optional<String> headerText(String key) {
         return lastHeader(key).flatMap(Header::valueText);
+    }
+
+    /** Two records are equal if they have the same place, leader epoch, timestamp, key and value. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof CommittedRecord record
+                && topic.equals(record.topic)
+                && partition == record.partition
+                && offset == record.offset
+                && leaderEpoch == record.leaderEpoch
+                && timestampMillis == record.timestampMillis
+                && Arrays.equals(key, record.key)
+                && Arrays.equals(value, record.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(topic, partition, offset);
     }
 
     /** Also shows the id of an idempotent producer, to find out which producer wrote a record twice. */

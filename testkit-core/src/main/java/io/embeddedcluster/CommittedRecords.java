@@ -1,7 +1,7 @@
 package io.embeddedcluster;
 
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import io.embeddedcluster.internal.engine.kafka.TransactionSnapshot;
 import io.embeddedcluster.internal.engine.kafka.Transactions;
 import io.embeddedcluster.internal.fault.kafka.KafkaFaults;
@@ -34,7 +34,7 @@ final class CommittedRecords {
 
     /** {@return all records below the high watermarks} */
     List<CommittedRecord> all() {
-        return select(read(), record -> true);
+        return select(read(), batch -> true);
     }
 
     /**
@@ -42,8 +42,8 @@ final class CommittedRecords {
      * for each transaction that looks open in a log, unless the coordinator says that the transaction goes on.
      */
     List<CommittedRecord> visible() {
-        SortedMap<Integer, List<StoredRecord>> first = read();
-        SortedMap<Integer, List<StoredRecord>> latest = new TreeMap<>(first);
+        SortedMap<Integer, List<StoredBatch>> first = read();
+        SortedMap<Integer, List<StoredBatch>> latest = new TreeMap<>(first);
         if (first.values().stream().anyMatch(log -> firstOpen(log).isPresent())) {
             await.until("each ended transaction has its marker in topic " + topic, () -> {
                 Set<Long> ongoing = ongoingProducers(); // before the logs, because a transaction can end in between
@@ -53,21 +53,22 @@ final class CommittedRecords {
                                 lacksMarker(log.getValue(), latest.getOrDefault(log.getKey(), List.of()), ongoing));
             });
         }
-        return select(latest, record -> record.visibility() == StoredRecord.Visibility.VISIBLE);
+        return select(latest, batch -> batch.visibility() == StoredBatch.Visibility.VISIBLE);
     }
 
     /** A transaction that began after the first read does not count. An engine that knows no producer ids waits for markers itself. */
-    private static boolean lacksMarker(List<StoredRecord> first, List<StoredRecord> latest, Set<Long> ongoing) {
-        long lastOffset = first.isEmpty() ? -1 : first.get(first.size() - 1).offset();
+    private static boolean lacksMarker(List<StoredBatch> first, List<StoredBatch> latest, Set<Long> ongoing) {
+        long lastOffset = first.isEmpty() ? -1 : first.getLast().lastOffset();
         return firstOpen(latest)
-                .filter(open ->
-                        open.offset() <= lastOffset && open.producerId() >= 0 && !ongoing.contains(open.producerId()))
+                .filter(open -> open.lastOffset() <= lastOffset
+                        && open.producerId() >= 0
+                        && !ongoing.contains(open.producerId()))
                 .isPresent();
     }
 
-    private static Optional<StoredRecord> firstOpen(List<StoredRecord> log) {
+    private static Optional<StoredBatch> firstOpen(List<StoredBatch> log) {
         return log.stream()
-                .filter(record -> record.visibility() == StoredRecord.Visibility.UNSTABLE)
+                .filter(batch -> batch.visibility() == StoredBatch.Visibility.UNSTABLE)
                 .findFirst();
     }
 
@@ -80,18 +81,17 @@ final class CommittedRecords {
                 .collect(Collectors.toSet());
     }
 
-    private List<CommittedRecord> select(
-            SortedMap<Integer, List<StoredRecord>> logs, Predicate<StoredRecord> isWanted) {
-        return logs.entrySet().stream()
-                .flatMap(log -> log.getValue().stream()
-                        .filter(isWanted)
-                        .map(record -> new CommittedRecord(topic, log.getKey(), record, engine.recordTexts())))
+    private List<CommittedRecord> select(SortedMap<Integer, List<StoredBatch>> logs, Predicate<StoredBatch> isWanted) {
+        List<RecordList.Part> parts = logs.entrySet().stream()
+                .flatMap(log ->
+                        log.getValue().stream().filter(isWanted).map(batch -> new RecordList.Part(log.getKey(), batch)))
                 .toList();
+        return new RecordList(topic, parts, engine.recordTexts());
     }
 
-    /** {@return the records of each partition} */
-    private SortedMap<Integer, List<StoredRecord>> read() {
-        SortedMap<Integer, List<StoredRecord>> read = new TreeMap<>();
+    /** {@return the batches of each partition} */
+    private SortedMap<Integer, List<StoredBatch>> read() {
+        SortedMap<Integer, List<StoredBatch>> read = new TreeMap<>();
         await.until(
                 "each partition of topic " + topic + " has a leader that runs and knows all that is committed", () -> {
                     Optional<TopicView> view = topics.ifAnswered(topic);
@@ -102,7 +102,7 @@ final class CommittedRecords {
         return read;
     }
 
-    private void read(PartitionView partition, SortedMap<Integer, List<StoredRecord>> read) {
+    private void read(PartitionView partition, SortedMap<Integer, List<StoredBatch>> read) {
         int number = partition.partition();
         if (partition.leader().isPresent() && !read.containsKey(number)) {
             engine.topics()

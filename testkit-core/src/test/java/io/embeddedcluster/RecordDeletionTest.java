@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -48,6 +49,25 @@ class RecordDeletionTest {
                             .get(20, TimeUnit.SECONDS)
                             .offset())
                     .isEqualTo(5);
+        }
+    }
+
+    @Test
+    void recordsOfTheClusterBeginWithinABatch() throws Exception {
+        try (Cluster cluster = cluster();
+                Admin admin = Admin.create(cluster.clientProperties())) {
+            Properties oneBatch = cluster.clientProperties();
+            oneBatch.setProperty("linger.ms", "10000");
+            try (KafkaProducer<String, String> producer =
+                    new KafkaProducer<>(oneBatch, new StringSerializer(), new StringSerializer())) {
+                List.of("a", "b", "c").forEach(value -> producer.send(new ProducerRecord<>("orders", value)));
+            }
+
+            admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(2)))
+                    .all()
+                    .get(20, TimeUnit.SECONDS);
+
+            assertThat(cluster.records("orders")).map(CommittedRecord::offset).containsExactly(2L);
         }
     }
 

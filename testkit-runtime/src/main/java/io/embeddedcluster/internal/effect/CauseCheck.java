@@ -60,14 +60,17 @@ public final class CauseCheck {
 
     /**
      * Compares two lists of effects. An effect needs no cause, because a call can take effect although its caller got an error.
-     *
-     * @param reported the effects of all lists, oldest first
      */
-    public static EffectResult ofList(EffectQuery query, String causeList, List<ReportedEffect> reported) {
+    public static EffectResult ofList(EffectQuery query, String causeList, ReportedEffects all) {
         if (causeList.equals(query.list())) {
             throw new IllegalArgumentException(
                     "the effects " + causeList + " are compared with themselves (expected: another list)");
         }
+        Pairs pairs = new Pairs(all.of(query.list()), effect -> effect.micros() >= query.sinceMicros());
+        pairs.sampleNext(1);
+        all.of(causeList).forEach(cause -> pairs.addCause(cause.value(), cause.micros() >= query.sinceMicros()));
+        List<ReportedEffect> reported = all.select(effect ->
+                (effect.list().equals(query.list()) || effect.list().equals(causeList)) && !pairs.has(effect.value()));
         List<Cause> causes = reported.stream()
                 .filter(effect -> effect.list().equals(causeList))
                 .map(effect -> new Cause(
@@ -79,7 +82,7 @@ public final class CauseCheck {
                         () -> ""))
                 .toList();
         CauseCheck check = new CauseCheck(query, false, causes, reported);
-        if (causes.isEmpty() && (!check.effects.isEmpty() || hasSimilarList(causeList, reported))) {
+        if (causes.isEmpty() && (!check.effects.isEmpty() || hasSimilarList(causeList, all))) {
             check.withoutCauses("the list " + RecordText.quoted(causeList)
                     + " is empty (expected: the name of a list with at least one effect)");
         }
@@ -87,9 +90,10 @@ public final class CauseCheck {
     }
 
     /** Each name makes a list, so only the other lists can show that a name is misspelled. */
-    private static boolean hasSimilarList(String list, List<ReportedEffect> reported) {
-        return SimilarNames.isClose(
-                list, reported.stream().map(ReportedEffect::list).distinct().toList());
+    private static boolean hasSimilarList(String list, ReportedEffects all) {
+        Set<String> lists = new HashSet<>();
+        all.forEach(effect -> lists.add(effect.list()));
+        return SimilarNames.isClose(list, List.copyOf(lists));
     }
 
     /**
@@ -98,7 +102,7 @@ public final class CauseCheck {
      * @param areNamed whether the test has given the messages their names
      * @param causes oldest first
      * @param mayLackCauses whether the queues may have had messages that the history has not seen
-     * @param reported the effects of all lists, oldest first
+     * @param reported oldest first
      */
     public static EffectResult ofMessages(
             EffectQuery query,

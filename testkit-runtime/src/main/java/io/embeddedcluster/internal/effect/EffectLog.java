@@ -89,6 +89,11 @@ public final class EffectLog implements AutoCloseable {
         return counts.getOrDefault(list, 0L);
     }
 
+    /** {@return whether no list has an effect} */
+    public boolean isEmpty() {
+        return counts.isEmpty();
+    }
+
     /** {@return a function that counts the effects of a list from now on} */
     @SuppressWarnings("ReferenceEquality") // only the same object counts
     public ToLongFunction<String> countFromNow() {
@@ -107,7 +112,7 @@ public final class EffectLog implements AutoCloseable {
     }
 
     /** Runs a check of a list, and keeps its findings until the next check of this list. */
-    public List<Finding> check(String list, Function<List<ReportedEffect>, List<Finding>> check) {
+    public List<Finding> check(String list, Function<ReportedEffects, List<Finding>> check) {
         Supplier<List<Finding>> judged = () -> checkNow(list, check);
         for (EffectWatcher watcher : watchers) {
             Supplier<List<Finding>> inner = judged;
@@ -124,10 +129,10 @@ public final class EffectLog implements AutoCloseable {
         latestFindings.putAll(before);
     }
 
-    private List<Finding> checkNow(String list, Function<List<ReportedEffect>, List<Finding>> check) {
+    private List<Finding> checkNow(String list, Function<ReportedEffects, List<Finding>> check) {
         List<Finding> findings;
         try {
-            findings = check.apply(all());
+            findings = check.apply(stored.ended()::accept);
         } catch (IncompleteHistoryException reason) {
             findings = incomplete(String.valueOf(reason.getMessage()));
         } catch (OutOfMemoryError full) {

@@ -15,13 +15,13 @@ public interface MessageSources {
      * Compares effects with the messages of some topics or queues. All times are on the clock of this cluster.
      *
      * @param naming the test's own rule for the effect of a message
-     * @param effects of all lists, oldest first
+     * @param effects of all lists
      */
     EffectResult check(
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> effects);
+            ReportedEffects effects);
 
     /** {@return the ways of the first {@link MessageStory#MOST} messages; empty without a history} */
     default List<MessageStory> stories() {

@@ -7,7 +7,7 @@ import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.NothingComparedException;
-import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.queue.QueueCheck;
 import io.embeddedcluster.internal.queue.QueueLog;
@@ -63,7 +63,7 @@ public abstract class MessageHistory extends EngineHistory implements MessageSou
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> effects) {
+            ReportedEffects effects) {
         return new QueueCheck(events, this).check(query, sources, naming, effects);
     }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -121,23 +122,36 @@ public abstract class OperationRecording<T> implements AutoCloseable {
      */
     public final List<T> operations() {
         List<T> operations = new ArrayList<>();
-        SpillingLog.Frames frames;
+        Consumer<Consumer<T>> ended;
         synchronized (this) {
             if (log == null) {
                 return operations;
             }
             requireHeap();
             unanswered.values().forEach(operations::addAll);
-            frames = log.frames();
+            ended = ended();
         }
-        Function<ByteBuffer, T> decoder = newDecoder();
-        try {
-            frames.forEach(frame -> operations.add(decoder.apply(frame)));
-        } catch (IllegalStateException lost) {
-            throw new IncompleteHistoryException("a part of the history is lost: " + lost.getMessage(), lost);
-        }
+        ended.accept(operations::add);
         operations.sort(Comparator.comparingLong(this::beginMicros));
         return operations;
+    }
+
+    /**
+     * Returns a function that passes each operation that has ended so far to an action, and keeps none. The function throws {@link
+     * IncompleteHistoryException} if some are lost.
+     */
+    public final synchronized Consumer<Consumer<T>> ended() {
+        SpillingLog.Frames frames = log == null ? reader -> {} : log.frames();
+        return action -> {
+            Function<ByteBuffer, T> decoder = newDecoder();
+            try {
+                frames.forEach(frame -> action.accept(decoder.apply(frame)));
+            } catch (IncompleteHistoryException tooMany) {
+                throw tooMany;
+            } catch (IllegalStateException lost) {
+                throw new IncompleteHistoryException("a part of the history is lost: " + lost.getMessage(), lost);
+            }
+        };
     }
 
     /** An {@link OutOfMemoryError} could hit any thread, also a thread of the application. */

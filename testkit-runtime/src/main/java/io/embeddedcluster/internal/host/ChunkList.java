@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.host;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class ChunkList {
 
     /** Small data is gathered in blocks of this size. So the same writes give the same blocks on several disks. */
     private static final int BLOCK_BYTES = DiskFile.LEAST_SHARED_BYTES;
+
+    /** The buffer object of a chunk, and its places in the two arrays. */
+    private static final int BYTES_PER_CHUNK = 80;
 
     private ByteBuffer[] chunks = {};
     /** The position in the file at which each chunk begins. */
@@ -28,10 +32,47 @@ final class ChunkList {
         return length;
     }
 
-    void forEach(Consumer<ByteBuffer> action) {
-        for (int i = 0; i < count; i++) {
-            action.accept(chunks[i]);
+    /** {@return the heap that the list needs beside its data} */
+    long overheadBytes() {
+        return (long) count * BYTES_PER_CHUNK;
+    }
+
+    void forEachInHeap(Consumer<ByteBuffer> action) {
+        forEachInHeap(count, action);
+    }
+
+    /** Passes the chunks that can leave the heap. A small last chunk stays, because it may grow. */
+    void forEachMovable(Consumer<ByteBuffer> action) {
+        forEachInHeap(count > 0 && chunks[count - 1].remaining() < BLOCK_BYTES ? count - 1 : count, action);
+    }
+
+    private void forEachInHeap(int end, Consumer<ByteBuffer> action) {
+        for (int i = 0; i < end; i++) {
+            if (!chunks[i].isDirect()) {
+                action.accept(chunks[i]);
+            }
         }
+    }
+
+    /** Replaces each moved chunk by its place in the written data. Chunks that are neighbours there become one chunk. */
+    void replaceMoved(MovedParts moved, ByteBuffer written) {
+        int kept = 0;
+        int next = 0;
+        while (next < count) {
+            starts[kept] = starts[next];
+            Integer position = moved.positionOf(chunks[next]);
+            if (position == null) {
+                chunks[kept++] = chunks[next++];
+            } else {
+                int end = position;
+                while (next < count && Objects.equals(moved.positionOf(chunks[next]), end)) {
+                    end += chunks[next++].remaining();
+                }
+                chunks[kept++] = written.slice(position, end - position);
+            }
+        }
+        Arrays.fill(chunks, kept, count, null);
+        count = kept;
     }
 
     /** Appends data that no other disk has. The list keeps the buffer. */

@@ -27,7 +27,7 @@ public interface DiskFile {
     void append(ByteBuffer... data);
 
     /**
-     * Returns a read-only view of some bytes, or a copy of them.
+     * Returns a read-only view of some bytes, or a copy of them. A view may lie outside the heap.
      *
      * @param position from 0 to the length of the file
      * @param length the number of bytes; must not reach beyond the end of the file
@@ -36,6 +36,9 @@ public interface DiskFile {
 
     /** Returns the same bytes as {@link #read}, but never copies them: each buffer is a read-only view of a part. */
     ByteBuffer[] readParts(long position, int length);
+
+    /** Counts heap that the node uses for an index of this file. The disk refuses appends before such indexes fill the heap. */
+    void countIndex(int moreBytes);
 
     /** Truncates the file to this length, which must not exceed the present length. */
     void truncate(long length);

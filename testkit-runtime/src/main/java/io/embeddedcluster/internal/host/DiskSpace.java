@@ -1,60 +1,91 @@
 package io.embeddedcluster.internal.host;
 
+import io.embeddedcluster.internal.config.Limit;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The space that the disks of several nodes share. Their files are in the heap. Without this limit, a test that writes too much would get
- * an OutOfMemoryError, and the JVM could no longer be trusted. If several disks have the same data, it needs space once.
+ * The space that the disks of several nodes share. If several disks have the same data, it needs space once.
  *
- * <p>Threading: any thread, but only one of these disks may change at a time. The nodes of a cluster have the same event loop.
+ * <p>New data is in the heap. When there is much of it, it moves {@linkplain OffHeap out of the heap}. A limit protects the heap if the data cannot move, or
+ * if the indexes of the files grow too large. Otherwise a test that writes too much would get an OutOfMemoryError.
+ *
+ * <p>Threading: the one event loop of all these nodes. Disks in {@linkplain #unlimited unlimited} space are independent of each other.
  */
 public final class DiskSpace {
+
+    /**
+     * The stored data that the nodes of a cluster keep in the heap, or an eighth of the heap if this is less. More data moves into temporary
+     * files, which may take half of the free space of {@code java.io.tmpdir}.
+     */
+    @Limit("Disks")
+    private static final int HEAP_DATA_BYTES = 32 << 20;
 
     private static final long UNLIMITED = Long.MAX_VALUE;
 
     private final long limitBytes;
-    private final Runnable whenFull;
-    /** Null if the disks share nothing. */
+    private final Consumer<String> whenFull;
+    private final OffHeap outside;
+    private final int movedBytes;
+
+    /** Null if the disks share nothing, and keep all data in the heap. */
     private final @Nullable SharedParts parts;
 
     private final List<MemoryDisk> disks = new CopyOnWriteArrayList<>();
-    /** So much is free at least. Deleted files are counted only when this is used up. */
-    private final AtomicLong freeBytes;
 
-    private final AtomicBoolean wasFull = new AtomicBoolean();
+    /** So much is free at least. Deleted files and moved data are counted only when this is used up. */
+    private long freeBytes;
+
+    /** After so many new bytes, enough data for a move may be in the heap. */
+    private long bytesUntilMove;
+
+    private @Nullable IOException failedMove;
+    private boolean wasFull;
 
     /**
      * Creates empty space.
      *
-     * @param whenFull called once, when data does not fit for the first time
+     * @param limitBytes of the heap
+     * @param whenFull gets the reason once, when data does not fit for the first time
      */
-    public DiskSpace(long limitBytes, Runnable whenFull) {
-        this(limitBytes, whenFull, limitBytes == UNLIMITED ? null : new SharedParts());
+    public DiskSpace(long limitBytes, Consumer<String> whenFull, OffHeap outside) {
+        this(limitBytes, whenFull, outside, HeapShare.limit(HEAP_DATA_BYTES), new SharedParts());
     }
 
-    private DiskSpace(long limitBytes, Runnable whenFull, @Nullable SharedParts parts) {
+    DiskSpace(
+            long limitBytes, Consumer<String> whenFull, OffHeap outside, int movedBytes, @Nullable SharedParts parts) {
         this.limitBytes = limitBytes;
         this.whenFull = whenFull;
+        this.outside = outside;
+        this.movedBytes = movedBytes;
         this.parts = parts;
-        this.freeBytes = new AtomicLong(limitBytes);
+        freeBytes = limitBytes;
+        bytesUntilMove = movedBytes;
     }
 
-    /** {@return space without a limit, where disks share nothing} */
+    /** {@return space in the heap without a limit, where disks share nothing} */
     public static DiskSpace unlimited() {
-        return new DiskSpace(UNLIMITED, () -> {});
+        return new DiskSpace(
+                UNLIMITED,
+                reason -> {},
+                (parts, sizeBytes) -> {
+                    throw new IOException("the data of these disks stays in the heap");
+                },
+                0,
+                null);
     }
 
     /** {@return space without a limit, where disks share equal data} */
-    public static DiskSpace sharing() {
-        return new DiskSpace(UNLIMITED, () -> {}, new SharedParts());
+    public static DiskSpace sharing(OffHeap outside) {
+        return new DiskSpace(UNLIMITED, reason -> {}, outside);
     }
 
     /** {@return a new disk in this space} */
@@ -82,8 +113,18 @@ public final class DiskSpace {
             }
             kept[i] = known;
         }
-        require(file, newBytes);
+        if (parts != null) {
+            require(file, newBytes);
+        }
         return kept;
+    }
+
+    /** Counts bytes that have come into the heap, and that the disk cannot refuse. */
+    void take(long bytes) {
+        if (parts != null) {
+            freeBytes -= bytes;
+            bytesUntilMove -= bytes;
+        }
     }
 
     /** {@return an equal buffer that another disk has, or else this buffer, which must not change any more} */
@@ -109,22 +150,54 @@ public final class DiskSpace {
     }
 
     private void require(String file, long bytes) {
-        if (bytes > freeBytes.get()) {
-            freeBytes.set(limitBytes - usedBytes());
+        if (bytesUntilMove <= 0) {
+            moveIfDue();
         }
-        if (bytes > freeBytes.get()) {
-            if (wasFull.compareAndSet(false, true)) {
-                whenFull.run();
+        if (bytes > freeBytes) {
+            freeBytes = limitBytes - usedBytes();
+        }
+        if (bytes > freeBytes) {
+            refuse(file, bytes);
+        }
+        take(bytes);
+    }
+
+    private void moveIfDue() {
+        MovedParts moved = new MovedParts();
+        files().forEach(file -> file.contents().forEachMovable(moved::add));
+        bytesUntilMove = Math.max(movedBytes - moved.sizeBytes(), movedBytes / 4);
+        if (moved.sizeBytes() >= movedBytes) {
+            bytesUntilMove = movedBytes;
+            try {
+                ByteBuffer written = moved.writeTo(outside);
+                files().forEach(file -> file.contents().replaceMoved(moved, written));
+                failedMove = null;
+            } catch (IOException e) {
+                failedMove = e;
             }
-            throw new DiskException(
-                    "no space left for " + bytes + " bytes of " + file + " (limit of all disks: " + limitBytes + ")");
         }
-        freeBytes.addAndGet(-bytes);
+    }
+
+    private void refuse(String file, long bytes) {
+        String reason = (failedMove == null
+                        ? "the indexes and the newest data of the files fill "
+                        : "the data cannot move into temporary files (" + failedMove + "), and fills ")
+                + (limitBytes >> 20) + " MiB of the heap";
+        if (!wasFull) {
+            wasFull = true;
+            whenFull.accept(reason);
+        }
+        throw new DiskException("no space left for " + bytes + " bytes of " + file + ": " + reason);
     }
 
     private long usedBytes() {
         Set<ByteBuffer> counted = Collections.newSetFromMap(new IdentityHashMap<>());
-        disks.forEach(disk -> disk.forEachPart(counted::add));
-        return counted.stream().mapToLong(ByteBuffer::remaining).sum();
+        files().forEach(file -> file.contents().forEachInHeap(counted::add));
+        return counted.stream().mapToLong(ByteBuffer::remaining).sum()
+                + files().mapToLong(MemoryFile::overheadBytes).sum();
+    }
+
+    private Stream<MemoryFile> files() {
+        return disks.stream().flatMap(MemoryDisk::files);
     }
 }

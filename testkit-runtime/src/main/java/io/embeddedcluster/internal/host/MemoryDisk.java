@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory, which survives the restarts of its node.
+ * A disk in memory, which survives the restarts of its node. Its {@link DiskSpace} decides whether this memory is the heap.
  *
  * <p>Each run of the node {@linkplain #mount mounts} the disk. The end of a run decides which data is left: {@link #crash} keeps everything
  * that was written, {@link #powerLoss} restores each file as it was at its last sync, and {@link #wipe} deletes everything. The old mount
@@ -49,6 +49,7 @@ public final class MemoryDisk {
      * @param syncs runs the end of each sync on the node's event loop, in order; its delay is the duration of a sync
      */
     public Disk mount(Executor syncs) {
+        files.values().forEach(MemoryFile::forgetIndex);
         mount = new Mount(syncs);
         return mount;
     }
@@ -81,8 +82,8 @@ public final class MemoryDisk {
         files.clear();
     }
 
-    void forEachPart(Consumer<ByteBuffer> action) {
-        files.values().forEach(file -> file.forEachPart(action));
+    Stream<MemoryFile> files() {
+        return files.values().stream();
     }
 
     /** The disk, as one run of the node uses it. */
@@ -194,6 +195,12 @@ public final class MemoryDisk {
         }
 
         @Override
+        public void countIndex(int moreBytes) {
+            file.growIndex(moreBytes);
+            space.take(moreBytes);
+        }
+
+        @Override
         public void truncate(long length) {
             mount.requireAlive();
             file.truncate(length);
@@ -202,6 +209,7 @@ public final class MemoryDisk {
         @Override
         public void replace(ByteBuffer contents) {
             mount.requireAlive();
+            space.take(contents.remaining());
             file.replace(UnaryOperator.identity(), List.of(contents));
         }
 

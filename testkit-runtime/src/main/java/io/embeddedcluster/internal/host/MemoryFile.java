@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.host;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +24,9 @@ final class MemoryFile {
     /** A file that was never synced does not survive a power loss. */
     private boolean everSynced;
 
+    /** The heap that the present run of the node uses for its index of this file. */
+    private long indexBytes;
+
     MemoryFile(String name) {
         this.name = name;
     }
@@ -36,8 +39,17 @@ final class MemoryFile {
         return written.length();
     }
 
-    void forEachPart(Consumer<ByteBuffer> action) {
-        written.forEach(action);
+    ChunkList contents() {
+        return written;
+    }
+
+    /** {@return the heap that this file needs beside its data} */
+    long overheadBytes() {
+        return indexBytes + written.overheadBytes() + (undo == null ? 0 : undo.sizeBytes());
+    }
+
+    void growIndex(int bytes) {
+        indexBytes += bytes;
     }
 
     ByteBuffer read(long position, int length) {
@@ -61,6 +73,10 @@ final class MemoryFile {
         began().appended(before);
     }
 
+    void forgetIndex() {
+        indexBytes = 0;
+    }
+
     /** Overwrites earlier data with these bytes, if the file is long enough, and appends zeros in their place. */
     void misdirect(ByteBuffer bytes, RandomGenerator random) {
         ChunkList before = written;
@@ -70,7 +86,8 @@ final class MemoryFile {
             written.truncate(position);
             written.append(bytes.slice());
             long next = written.length();
-            written.append(before.read(next, Math.toIntExact(before.length() - next)));
+            Arrays.stream(before.readParts(next, Math.toIntExact(before.length() - next)))
+                    .forEach(written::append);
         }
         written.append(ByteBuffer.allocate(bytes.remaining()));
         began().replaced(before);

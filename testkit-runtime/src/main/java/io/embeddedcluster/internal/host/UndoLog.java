@@ -24,6 +24,10 @@ final class UndoLog {
         return end - start;
     }
 
+    long sizeBytes() {
+        return (long) before.length * Long.BYTES;
+    }
+
     void appended(long lengthBefore) {
         if (end == before.length) {
             int size = size();

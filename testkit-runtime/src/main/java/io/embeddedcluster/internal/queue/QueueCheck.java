@@ -9,6 +9,7 @@ import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
 import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.history.IncompleteHistoryException;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
@@ -194,7 +195,8 @@ public final class QueueCheck implements MessageSources {
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> effects) {
+            ReportedEffects reported) {
+        List<ReportedEffect> effects = reported.select(effect -> effect.list().equals(query.list()));
         Reading reading = read(sources);
         List<QueueTrace> traces = reading.traces();
         Function<Message, Optional<String>> nameOf = naming.orElseGet(() -> byBestField(traces, query.list(), effects));

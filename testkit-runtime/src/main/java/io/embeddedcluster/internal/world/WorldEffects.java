@@ -11,6 +11,7 @@ import io.embeddedcluster.internal.effect.EffectStory;
 import io.embeddedcluster.internal.effect.FaultTimes;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.FindingsResult;
 import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.history.CauseSearch;
@@ -200,13 +201,14 @@ final class WorldEffects<T> implements Effects<T> {
                     effects -> CauseCheck.ofList(query, causes.name(), withStored(guarantee, effects)));
         }
 
-        private List<ReportedEffect> withStored(Guarantee guarantee, List<ReportedEffect> reported) {
-            return Stream.concat(
-                            reported.stream(),
-                            stored.apply(guarantee).stream()
-                                    .map(value -> new ReportedEffect(
-                                            ReportedEffect.STORE, name, RecordText.of(value), clock.tick())))
+        private ReportedEffects withStored(Guarantee guarantee, ReportedEffects reported) {
+            List<ReportedEffect> read = stored.apply(guarantee).stream()
+                    .map(value -> new ReportedEffect(ReportedEffect.STORE, name, RecordText.of(value), clock.tick()))
                     .toList();
+            return action -> {
+                reported.forEach(action);
+                read.forEach(action);
+            };
         }
 
         private CheckResult ofSources(Guarantee guarantee, String source, String[] moreSources) {
@@ -214,7 +216,7 @@ final class WorldEffects<T> implements Effects<T> {
             List<String> sources =
                     Stream.concat(Stream.of(source), Stream.of(moreSources)).toList();
             return result(String.join(", ", sources), effects -> {
-                List<ReportedEffect> all = withStored(guarantee, effects);
+                ReportedEffects all = withStored(guarantee, effects);
                 // Only now is a fault over. A server that is down cannot name its topics.
                 ClusterParts owner = ownerOf(sources);
                 EventJournal ownersClock = owner.engine().journal();
@@ -225,9 +227,8 @@ final class WorldEffects<T> implements Effects<T> {
                         ownersClock.tick(),
                         new FaultTimes(timeline::entries, micros -> clock.microsFrom(ownersClock, micros)));
 
-                List<ReportedEffect> converted = all.stream()
-                        .map(effect -> effect.at(ownersClock.microsFrom(clock, effect.micros())))
-                        .toList();
+                ReportedEffects converted = action ->
+                        all.forEach(effect -> action.accept(effect.at(ownersClock.microsFrom(clock, effect.micros()))));
                 EffectResult result = owner.engine().sources().orElseThrow().check(query, sources, naming, converted);
                 return new EffectResult(timeline.onOwnClock(owner, result.findings()), result.harm());
             });
@@ -259,7 +260,7 @@ final class WorldEffects<T> implements Effects<T> {
         return owners.get(0);
     }
 
-    private CheckResult result(String causes, Function<List<ReportedEffect>, EffectResult> check) {
+    private CheckResult result(String causes, Function<ReportedEffects, EffectResult> check) {
         return members.get().get(0).active().check(() -> {
             AtomicReference<Optional<EffectStory>> lastHarm = new AtomicReference<>(Optional.empty());
             List<Finding> findings = log.check(name, effects -> {

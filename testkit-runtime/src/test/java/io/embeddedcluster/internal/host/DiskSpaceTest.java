@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.host.live.MappedFiles;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
@@ -16,7 +17,8 @@ class DiskSpaceTest {
     private static final int BATCH_BYTES = 10_000;
 
     private final AtomicInteger timesFull = new AtomicInteger();
-    private final DiskSpace space = new DiskSpace(BATCH_BYTES * 3 / 2, timesFull::incrementAndGet);
+    private final DiskSpace space =
+            new DiskSpace(BATCH_BYTES * 3 / 2, reason -> timesFull.incrementAndGet(), MappedFiles.OF_JVM);
     private final List<MemoryDisk> disks =
             Stream.generate(space::newDisk).limit(3).toList();
 

@@ -170,6 +170,7 @@ public final class AdminGroups implements Groups {
                                 partition.leader().getAsInt(), TopicName.CONSUMER_OFFSETS, partition.number(), 0))
                 .stream()
                 .flatMap(List::stream)
+                .flatMap(batch -> batch.records().get().stream())
                 .filter(record -> record.key() != null)
                 .map(record -> new CoordinatorRecord(record.key(), record.value()))
                 .filter(record -> record.kind() == GroupMetadataKey.API_KEY

@@ -7,7 +7,7 @@ import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import java.time.Duration;
 import java.util.Collection;
@@ -258,15 +258,12 @@ public final class AdminTopics implements Topics {
     }
 
     @Override
-    public Optional<List<StoredRecord>> committedRecords(int broker, String topic, int partition, int leaderEpoch) {
+    public Optional<List<StoredBatch>> committedRecords(int broker, String topic, int partition, int leaderEpoch) {
         TopicPartition wanted = new TopicPartition(topic, partition);
         return Optional.ofNullable(leaders.ask(List.of(wanted)).get(wanted.toString()))
                 .filter(leadership -> leadership.epoch() >= leaderEpoch)
                 .map(leadership -> replicas.records(broker, wanted, leadership.highWatermark()))
-                .flatMap(records -> leaders.logStartOffset(wanted)
-                        .map(start -> records.stream()
-                                .filter(record -> record.offset() >= start)
-                                .toList()));
+                .flatMap(batches -> leaders.logStartOffset(wanted).map(start -> StoredBatch.from(start, batches)));
     }
 
     /** Waits until the controller has admitted so many brokers. */

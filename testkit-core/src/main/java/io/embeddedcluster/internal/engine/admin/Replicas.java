@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.engine.admin;
 
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
@@ -25,5 +25,5 @@ public interface Replicas {
             int broker, TopicPartition partition, int leader, Optional<Leadership> leadership, boolean isInSync);
 
     /** {@return the records of a partition before this offset, from its leader} */
-    List<StoredRecord> records(int leader, TopicPartition partition, long end);
+    List<StoredBatch> records(int leader, TopicPartition partition, long end);
 }

@@ -10,7 +10,7 @@ import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.MessageSources;
 import io.embeddedcluster.internal.effect.MessageStory;
-import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
@@ -45,7 +45,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** The history that our brokers and quorum nodes record, and its checks. Threading: any thread but an event loop. */
 final class BrokerHistory implements History, MessageSources, Hints {
@@ -109,15 +108,15 @@ final class BrokerHistory implements History, MessageSources, Hints {
                 ? List.of()
                 : withOperations(
                         List::of,
-                        effects()::all,
                         (operations, shareGroups) -> evidence(operations, topic -> !TopicName.isInternal(topic), gaps)
-                                .map(evidence -> DeliveryCheck.hints(evidence, journal()))
+                                .map(evidence ->
+                                        DeliveryCheck.hints(evidence, !effects().isEmpty(), journal()))
                                 .orElse(List.of()));
     }
 
     /** {@return the findings without those of effects; a partition that cannot be read does not hide the other findings} */
     private List<Finding> findingsOfClients() {
-        return withOperations(List::of, effects()::all, (operations, shareGroups) -> {
+        return withOperations(List::of, (operations, shareGroups) -> {
             List<Finding> gaps = new ArrayList<>();
             List<Finding> findings = new ArrayList<>();
             if (!running.brokers().isEmpty()) {
@@ -137,18 +136,18 @@ final class BrokerHistory implements History, MessageSources, Hints {
             EffectQuery query,
             List<String> topics,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> effects) {
+            ReportedEffects effects) {
         EffectQuestion question = EffectQuestion.of(query, topics, naming, running.recordTexts());
         List<Finding> gaps = new ArrayList<>();
         return withOperations(
                 EffectResult::unknown,
-                () -> effects,
                 (operations, shareGroups) -> evidence(operations, topics::contains, gaps)
                         .filter(evidence -> gaps.isEmpty())
                         .map(evidence -> EffectCheck.of(
                                 question,
                                 evidence.withShareGroups(shareGroups)
                                         .withTestBegin(running.live().testBeginMicros()),
+                                effects,
                                 journal(),
                                 recording.tick()))
                         .orElseGet(() -> EffectResult.unknown(gaps.get(0))));
@@ -176,13 +175,12 @@ final class BrokerHistory implements History, MessageSources, Hints {
     /** {@return the findings of a check, or the reason why the check cannot have all operations} */
     private <T> T withOperations(
             Function<Finding, T> ofObstacle,
-            Supplier<List<ReportedEffect>> effects,
             BiFunction<List<KafkaOperation>, Map<String, List<SharePartitionState>>, T> check) {
         requireOpen();
         try {
-            List<ReportedEffect> earlier = effects.get(); // each of them follows the operations that explain it
+
             Map<String, List<SharePartitionState>> shareGroups = shareGroups();
-            return check.apply(Effect.among(recording.operations(), earlier), shareGroups);
+            return check.apply(recording.operations(), shareGroups);
         } catch (IncompleteHistoryException reason) {
             return ofObstacle.apply(
                     IncompleteHistoryException.finding(String.valueOf(reason.getMessage()), recording.tick()));

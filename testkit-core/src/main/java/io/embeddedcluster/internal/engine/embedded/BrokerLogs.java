@@ -1,7 +1,7 @@
 package io.embeddedcluster.internal.engine.embedded;
 
 import io.embeddedcluster.internal.engine.EngineException;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import io.embeddedcluster.internal.judge.check.LogContent;
 import io.embeddedcluster.internal.judge.check.ReplicaLog;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
@@ -26,7 +26,7 @@ final class BrokerLogs {
      *
      * @throws EngineException if this part of the log is damaged
      */
-    Optional<List<StoredRecord>> committedRecords(int broker, TopicPartition partition, int leaderEpoch) {
+    Optional<List<StoredBatch>> committedRecords(int broker, TopicPartition partition, int leaderEpoch) {
         return batches(
                         broker,
                         partition,
@@ -37,8 +37,10 @@ final class BrokerLogs {
                         throw new EngineException("cannot read " + partition + " on broker-" + broker + ": the log has "
                                 + committed.content().damage().get(0));
                     }
-                    return StoredRecord.before(
-                            committed.end(), committed.content().batches());
+                    return StoredBatch.from(
+                            committed.start(),
+                            StoredBatch.before(
+                                    committed.end(), committed.content().batches()));
                 });
     }
 
@@ -80,11 +82,13 @@ final class BrokerLogs {
                                 .replica(partition)
                                 .flatMap(replica -> extent.apply(replica)
                                         .map(part -> new Pieces(
+                                                replica.logStartOffset(),
                                                 part.committed(),
                                                 program.node().batches(partition, 0, part.end()),
                                                 replica.acknowledgesAlone()))))
                 .flatMap(answer -> answer)
-                .map(pieces -> new LogPart(pieces.end(), LogContent.read(pieces.bytes()), pieces.acknowledgesAlone()));
+                .map(pieces -> new LogPart(
+                        pieces.start(), pieces.end(), LogContent.read(pieces.bytes()), pieces.acknowledgesAlone()));
     }
 
     /**
@@ -105,13 +109,14 @@ final class BrokerLogs {
      *
      * @param end the end of the records that count as committed; exclusive
      */
-    private record Pieces(long end, List<ByteBuffer> bytes, boolean acknowledgesAlone) {}
+    private record Pieces(long start, long end, List<ByteBuffer> bytes, boolean acknowledgesAlone) {}
 
     /**
      * The batches of this part of a log.
      *
+     * @param start the log start offset
      * @param end the end of the records that count as committed; exclusive
      * @param acknowledgesAlone as in {@link ReplicaStatus}
      */
-    record LogPart(long end, LogContent content, boolean acknowledgesAlone) {}
+    record LogPart(long start, long end, LogContent content, boolean acknowledgesAlone) {}
 }

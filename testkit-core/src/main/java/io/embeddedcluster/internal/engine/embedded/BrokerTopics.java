@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.internal.engine.kafka.ClusterMetadata;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import io.embeddedcluster.internal.engine.kafka.Topics;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
@@ -126,7 +126,7 @@ final class BrokerTopics implements Topics {
     }
 
     @Override
-    public Optional<List<StoredRecord>> committedRecords(int broker, String topic, int partition, int leaderEpoch) {
+    public Optional<List<StoredBatch>> committedRecords(int broker, String topic, int partition, int leaderEpoch) {
         return logs.committedRecords(broker, new TopicPartition(topic, partition), leaderEpoch);
     }
 

@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.engine.embedded;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.live.MappedFiles;
 import io.embeddedcluster.internal.journal.Log;
 
 /** The sizes of the disks of brokers and quorum nodes. */
@@ -10,8 +12,12 @@ final class DiskPolicies {
     /** Users know the name of this logger. */
     private static final Log LOGGER = Log.of(EmbeddedNodes.class);
 
-    /** The share of the heap that the records of all brokers may take. The test and requests in flight need the rest. */
-    private static final double SHARE_OF_HEAP = 0.5;
+    /**
+     * The share of the heap that the logs of all brokers may take. Records move into temporary files, but each replica of a batch keeps about 40
+     * bytes in the heap. Beyond this share, producers get {@code KAFKA_STORAGE_ERROR} until records are deleted.
+     */
+    @Limit("Kafka")
+    private static final int HEAP_PERCENT = 40;
 
     /** The ensemble needs little space, and must go on if the disks of the brokers are full. */
     static final DiskPolicy OF_QUORUM = new DiskPolicy(DiskSpace.unlimited(), false);
@@ -24,13 +30,12 @@ final class DiskPolicies {
     }
 
     private static DiskSpace shareOfHeap() {
-        long heapBytes = Runtime.getRuntime().maxMemory();
         return new DiskSpace(
-                (long) (heapBytes * SHARE_OF_HEAP),
-                () -> LOGGER.warn(
-                        "the disks of the brokers are full: their data is in the heap of this JVM, which has {} MB."
-                                + " Clients get KAFKA_STORAGE_ERROR now. Give the JVM a larger heap (-Xmx), write less, or set"
-                                + " retention.bytes for the topics",
-                        heapBytes >> 20));
+                Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT,
+                reason -> LOGGER.warn(
+                        "the disks of the brokers are full: {}. Clients get KAFKA_STORAGE_ERROR now. Give the JVM a larger"
+                                + " heap (-Xmx), write less or in larger batches, or set retention.bytes for the topics",
+                        reason),
+                MappedFiles.OF_JVM);
     }
 }

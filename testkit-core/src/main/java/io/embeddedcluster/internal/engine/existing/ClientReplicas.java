@@ -6,8 +6,9 @@ import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
 import io.embeddedcluster.internal.engine.admin.Replicas;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch.Visibility;
 import io.embeddedcluster.internal.engine.kafka.StoredRecord;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord.Visibility;
 import io.embeddedcluster.internal.host.UnpausedTime;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -66,7 +67,7 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
 
     /** Reads the partition twice, because a consumer does not learn which records are aborted. */
     @Override
-    public List<StoredRecord> records(int leader, TopicPartition partition, long end) {
+    public List<StoredBatch> records(int leader, TopicPartition partition, long end) {
         long stableEnd;
         Set<Long> visible;
         try (KafkaConsumer<byte[], byte[]> consumer = consumer("read_committed")) {
@@ -111,9 +112,9 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
         return records.stream().filter(record -> record.offset() < end).toList();
     }
 
-    private static StoredRecord stored(ConsumerRecord<byte[], byte[]> record, long stableEnd, Set<Long> visible) {
+    private static StoredBatch stored(ConsumerRecord<byte[], byte[]> record, long stableEnd, Set<Long> visible) {
         Visibility ifStable = visible.contains(record.offset()) ? Visibility.VISIBLE : Visibility.ABORTED;
-        return new StoredRecord(
+        StoredRecord stored = new StoredRecord(
                 record.offset(),
                 record.timestamp(),
                 record.timestampType() == TimestampType.LOG_APPEND_TIME,
@@ -123,8 +124,8 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
                 buffer(record.value()),
                 Arrays.stream(record.headers().toArray())
                         .map(header -> new StoredRecord.Header(header.key(), buffer(header.value())))
-                        .toList(),
-                record.offset() < stableEnd ? ifStable : Visibility.UNSTABLE);
+                        .toList());
+        return StoredBatch.of(stored, record.offset() < stableEnd ? ifStable : Visibility.UNSTABLE);
     }
 
     private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {

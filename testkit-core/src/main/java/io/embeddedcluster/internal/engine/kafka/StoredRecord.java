@@ -1,10 +1,8 @@
 package io.embeddedcluster.internal.engine.kafka;
 
 import io.embeddedcluster.internal.kafka.record.LogRecord;
-import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.TimestampType;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param key the bytes of the key, or null if there is none; do not change them
  * @param value the bytes of the value, or null if there is none; do not change them
  * @param headers in the order in which the producer sent them
- * @param visibility whether a {@code read_committed} consumer gets the record
  */
 public record StoredRecord(
         long offset,
@@ -29,46 +26,13 @@ public record StoredRecord(
         long producerId,
         @Nullable ByteBuffer key,
         @Nullable ByteBuffer value,
-        List<Header> headers,
-        Visibility visibility) {
+        List<Header> headers) {
 
     /** A header of a record. Do not change its bytes. */
     public record Header(String key, @Nullable ByteBuffer value) {}
 
-    /** Says whether a {@code read_committed} consumer gets a record. */
-    public enum Visibility {
-        VISIBLE,
-        ABORTED,
-        /** The record is at or after the last stable offset. The first such record belongs to an open transaction. */
-        UNSTABLE
-    }
-
-    /** {@return the records in the batches before this offset, without the markers of transactions} */
-    public static List<StoredRecord> before(long end, List<RecordBatch> all) {
-        List<RecordBatch> batches =
-                all.stream().filter(batch -> batch.lastOffset() < end).toList();
-        BatchFate[] fates = BatchFate.of(batches);
-        List<StoredRecord> records = new ArrayList<>();
-        boolean isStable = true;
-        for (int index = 0; index < batches.size(); index++) {
-            isStable &= fates[index] != BatchFate.OPEN;
-            if (fates[index] != BatchFate.MARKER) {
-                Visibility ifStable = fates[index].isValid() ? Visibility.VISIBLE : Visibility.ABORTED;
-                records.addAll(of(batches.get(index), isStable ? ifStable : Visibility.UNSTABLE));
-            }
-        }
-        return records;
-    }
-
-    private static List<StoredRecord> of(RecordBatch batch, Visibility visibility) {
-        return batch.records().stream()
-                .map(record -> of(record, batch.timestampType(), batch.leaderEpoch(), batch.producerId(), visibility))
-                .toList();
-    }
-
     /** {@return a record with the facts that only its batch has} */
-    public static StoredRecord of(
-            LogRecord record, TimestampType timestampType, int leaderEpoch, long producerId, Visibility visibility) {
+    public static StoredRecord of(LogRecord record, TimestampType timestampType, int leaderEpoch, long producerId) {
         return new StoredRecord(
                 record.offset(),
                 record.timestamp(),
@@ -79,7 +43,6 @@ public record StoredRecord(
                 record.value(),
                 record.headers().stream()
                         .map(header -> new Header(header.key(), header.value()))
-                        .toList(),
-                visibility);
+                        .toList());
     }
 }

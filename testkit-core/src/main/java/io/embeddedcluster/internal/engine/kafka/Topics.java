@@ -26,7 +26,7 @@ public interface Topics {
      * Returns the committed records of a partition, sorted by offset. Empty if this broker does not lead the partition in this leader epoch
      * or a later one, or does not know all committed records yet.
      */
-    Optional<List<StoredRecord>> committedRecords(int broker, String topic, int partition, int leaderEpoch);
+    Optional<List<StoredBatch>> committedRecords(int broker, String topic, int partition, int leaderEpoch);
 
     /**
      * Creates a topic as an administrator does, and returns when all brokers know the leaders of the topic.

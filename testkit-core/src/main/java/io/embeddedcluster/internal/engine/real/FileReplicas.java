@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.engine.real;
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
 import io.embeddedcluster.internal.engine.admin.Replicas;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import java.util.List;
 import java.util.Optional;
@@ -36,10 +36,10 @@ record FileReplicas(ServerProcesses servers) implements Replicas {
     }
 
     @Override
-    public List<StoredRecord> records(int leader, TopicPartition partition, long end) {
+    public List<StoredBatch> records(int leader, TopicPartition partition, long end) {
         List<RecordBatch> batches = servers.files(leader, partition.toString()).segments().stream()
                 .flatMap(segment -> RecordBatch.split(segment).stream())
                 .toList();
-        return StoredRecord.before(end, batches);
+        return StoredBatch.before(end, batches);
     }
 }

@@ -5,7 +5,7 @@ import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.MessageSources;
-import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.DurationText;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
@@ -70,7 +70,7 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
             EffectQuery query,
             List<String> names,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> effects) {
+            ReportedEffects effects) {
         EventJournal journal = servers.live().journal();
         Logs read;
         try {
@@ -81,7 +81,8 @@ record RealSources(ServerProcesses servers, AdminTopics topics, AdminTransaction
         }
         EffectResult result = EffectCheck.of(
                 EffectQuestion.of(query, names, naming, RecordTexts.PLAIN),
-                Evidence.withoutHistory(effects, read.logs()),
+                Evidence.withoutHistory(read.logs()),
+                effects,
                 journal.entries(),
                 journal.tick());
         List<Finding> findings = new ArrayList<>(result.findings());

@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.judge.check;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.judge.promise.PromiseObserver;
 import io.embeddedcluster.internal.judge.promise.RecordsAcknowledged;
@@ -24,8 +26,15 @@ import java.util.TreeSet;
  */
 public final class AcknowledgementLedger implements PromiseObserver {
 
-    /** The maximum number of batches. Later batches are not checked. */
-    public static final int CAPACITY = 2_000_000;
+    /**
+     * The acknowledged batches that {@code cluster.check()} looks for in the logs, or one for each 640 bytes of the heap if these are fewer. The
+     * summary of the check says if the cluster has acknowledged more.
+     */
+    @Limit("Kafka")
+    private static final int MOST_BATCHES = 2_000_000;
+
+    private static final int BYTES_PER_BATCH = 80;
+    private static final int CAPACITY = HeapShare.limit(MOST_BATCHES * BYTES_PER_BATCH) / BYTES_PER_BATCH;
 
     private static final short ACKS_ALL = -1;
 
@@ -155,6 +164,11 @@ public final class AcknowledgementLedger implements PromiseObserver {
                 .filter(each -> each.getValue().equals(topic))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** {@return whether later acknowledgements are not recorded} */
+    public synchronized boolean isFull() {
+        return size == CAPACITY;
     }
 
     /** {@return how many batches are recorded} */

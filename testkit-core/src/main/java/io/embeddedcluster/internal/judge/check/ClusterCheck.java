@@ -79,7 +79,8 @@ public final class ClusterCheck {
         vanishedTopics(promised, anomalies);
         EnsembleTruth ensemble = ensemble();
         anomalies.addAll(EnsembleChecker.check(ensemble));
-        String summary = partitions + " partitions, " + truth.ledger().size() + " acknowledged batches, "
+        String summary = partitions + " partitions, " + (truth.ledger().isFull() ? "only the first " : "")
+                + truth.ledger().size() + " acknowledged batches, "
                 + ensemble.replicas().size() + " quorum nodes"
                 + losses.stream().map(loss -> "; " + loss).collect(Collectors.joining());
         return NothingComparedException.unless(

@@ -6,7 +6,6 @@ import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Assigned;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Committed;
-import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Heartbeat;
 import io.embeddedcluster.internal.judge.operation.Joined;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
@@ -39,15 +38,17 @@ public final class DeliveryCheck {
     }
 
     /** {@return what correct applications do as well, but may explain a failed test; effects explain more, so there is no hint beside them} */
-    public static List<Finding> hints(Evidence evidence, List<JournalEntry> journal) {
-        DeliveryCheck check = new DeliveryCheck(evidence);
-        if (evidence.all(Effect.class).findAny().isEmpty()) {
-            check.handovers().forEach(HandoverChecker::hint);
-            evidence.all(Acknowledged.class)
-                    .filter(each -> each.type() == Acknowledged.Type.REJECT
-                            && each.call().isOk())
-                    .forEach(check::hintAtRejection);
+    public static List<Finding> hints(Evidence evidence, boolean hasEffects, List<JournalEntry> journal) {
+        if (hasEffects) {
+            return List.of();
         }
+        DeliveryCheck check = new DeliveryCheck(evidence);
+
+        check.handovers().forEach(HandoverChecker::hint);
+        evidence.all(Acknowledged.class)
+                .filter(each ->
+                        each.type() == Acknowledged.Type.REJECT && each.call().isOk())
+                .forEach(check::hintAtRejection);
         return check.findings.explainedBy(journal);
     }
 

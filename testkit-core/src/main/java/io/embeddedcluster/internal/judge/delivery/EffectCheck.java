@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.effect.EqualMessages;
 import io.embeddedcluster.internal.effect.EqualMessages.Origin;
 import io.embeddedcluster.internal.effect.Guarantee;
 import io.embeddedcluster.internal.effect.NothingComparedException;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.kafka.BatchFate;
 import io.embeddedcluster.internal.engine.kafka.EffectQuestion;
 import io.embeddedcluster.internal.history.RecordText;
@@ -27,7 +28,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +47,7 @@ public final class EffectCheck {
     private final Evidence evidence;
     private final Collection<LeaderLog> logs;
     private final long nowMicros;
-    private final Map<String, List<Effect>> effects = new LinkedHashMap<>();
+    private final Map<String, List<Effect>> effects;
 
     /** The names whose records and effects all belong to earlier tests. These tests have judged them. */
     private final Set<String> settled = new HashSet<>();
@@ -60,19 +60,17 @@ public final class EffectCheck {
     private final Forwards forwards;
     private final Findings findings = new Findings();
 
-    private EffectCheck(EffectQuestion question, Evidence evidence, long nowMicros) {
+    private EffectCheck(EffectQuestion question, Evidence evidence, ReportedEffects reported, long nowMicros) {
         this.question = question;
         this.evidence = evidence;
         this.logs = evidence.logs();
         this.nowMicros = nowMicros;
-        evidence.all(Effect.class)
-                .filter(effect -> effect.list().equals(question.list()))
-                .forEach(effect -> effects.computeIfAbsent(effect.value(), first -> new ArrayList<>(1))
-                        .add(effect));
-        names = EffectNames.of(question, evidence, effects.keySet());
+        names = EffectNames.of(question, evidence, reported);
+        deleted = new DeletedRecords(evidence, names, question.topics());
+        deleted.byName().keySet().forEach(names::addDeleted);
+        effects = names.effects();
         records = names.records();
         deliveries = new Deliveries(evidence);
-        deleted = new DeletedRecords(evidence, names, question.topics());
         origins = new RecordOrigins(evidence);
         forwards = new Forwards(evidence);
         effects.keySet().stream().filter(this::isSettled).forEach(settled::add);
@@ -97,8 +95,12 @@ public final class EffectCheck {
      * @throws NothingComparedException if no record needs an effect, or has a place in an order
      */
     public static EffectResult of(
-            EffectQuestion question, Evidence evidence, List<JournalEntry> journal, long nowMicros) {
-        EffectCheck check = new EffectCheck(question, evidence, nowMicros);
+            EffectQuestion question,
+            Evidence evidence,
+            ReportedEffects effects,
+            List<JournalEntry> journal,
+            long nowMicros) {
+        EffectCheck check = new EffectCheck(question, evidence, effects.of(question.list()), nowMicros);
         boolean areAllMatched = check.match();
         boolean isOfOrder = question.guarantee() == Guarantee.IN_ORDER_PER_KEY;
         boolean hasCompared;
@@ -402,7 +404,7 @@ public final class EffectCheck {
         }
         sent.stream()
                 .flatMap(record -> names.of(attempt, record).stream())
-                .filter(name -> !effects.containsKey(name) && !records.containsKey(name))
+                .filter(name -> !effects.containsKey(name) && !records.containsKey(name) && !names.isPair(name))
                 .filter(name -> !settled.contains(name)
                         || evidence.isOfPresentTest(attempt.call().beginMicros()))
                 .forEach(name -> findings.broken(

@@ -1,12 +1,10 @@
 package io.embeddedcluster.internal.judge.delivery;
 
-import io.embeddedcluster.internal.effect.ReportedEffect;
 import io.embeddedcluster.internal.engine.kafka.RecordTexts;
 import io.embeddedcluster.internal.engine.kafka.SharePartitionState;
 import io.embeddedcluster.internal.judge.operation.Acknowledged;
 import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Call;
-import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Fetched;
 import io.embeddedcluster.internal.judge.operation.GroupReset;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
@@ -129,8 +127,8 @@ public final class Evidence {
     }
 
     /** {@return the evidence of an engine that does not record what its clients do} */
-    public static Evidence withoutHistory(List<ReportedEffect> effects, List<LeaderLog> logs) {
-        return new Evidence(Effect.among(List.of(), effects), logs, false, false);
+    public static Evidence withoutHistory(List<LeaderLog> logs) {
+        return new Evidence(List.of(), logs, false, false);
     }
 
     /** {@return whether the requests of clients were recorded; otherwise a missing request proves nothing} */

@@ -21,13 +21,20 @@ public record Effect(Call call, String list, String value) implements KafkaOpera
     /** {@return operations and effects together, sorted by their beginning} */
     public static List<KafkaOperation> among(List<KafkaOperation> operations, List<ReportedEffect> effects) {
         List<KafkaOperation> all = new ArrayList<>(operations);
+        all.addAll(of(effects));
+        all.sort(Comparator.comparingLong(operation -> operation.call().beginMicros()));
+        return all;
+    }
+
+    /** {@return the effects as operations, in the same order} */
+    public static List<Effect> of(List<ReportedEffect> effects) {
+        List<Effect> all = new ArrayList<>();
         Map<String, Sender> threads = new HashMap<>();
         for (ReportedEffect effect : effects) {
             Sender thread = threads.computeIfAbsent(effect.thread(), name -> new Sender(name, "", ""));
             all.add(new Effect(
                     new Call(thread, effect.micros(), effect.micros(), ErrorCode.NONE), effect.list(), effect.value()));
         }
-        all.sort(Comparator.comparingLong(operation -> operation.call().beginMicros()));
         return all;
     }
 

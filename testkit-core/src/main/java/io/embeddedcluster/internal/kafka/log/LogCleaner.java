@@ -1,5 +1,8 @@
 package io.embeddedcluster.internal.kafka.log;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
+import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.RecordFormatException;
 import java.util.ArrayList;
@@ -23,6 +26,13 @@ import java.util.function.LongConsumer;
  * <p>Threading: confined to the broker's event loop. Cleaning a log blocks the event loop until it has ended.
  */
 final class LogCleaner {
+
+    /**
+     * The segments that one compaction of a log reads, or a quarter of the heap if this is less. A larger segment is not compacted, and the
+     * journal says so with {@code log-not-cleaned}.
+     */
+    @Limit("Kafka")
+    private static final int MOST_DIRTY_BYTES = 1 << 30;
 
     private final LogFiles files;
     private final LogSegments segments;
@@ -63,7 +73,9 @@ final class LogCleaner {
     OptionalLong cleanIfDue(Compaction compaction, long stableEnd, long nowMillis, LongConsumer announced) {
         // A newer value must be durable before the older value is deleted.
         long cleanableEnd = Math.min(stableEnd, segments.durableEndOffset());
-        OptionalLong end = compaction.endToClean(segments.views(), cleanedOffset, cleanableEnd, nowMillis);
+        OptionalLong end = compaction.endToClean(segments.views(), cleanedOffset, cleanableEnd, nowMillis).stream()
+                .map(this::endThatFits)
+                .findFirst();
         if (end.isPresent()) {
             BatchCleaner cleaner = new BatchCleaner(
                     nowMillis,
@@ -77,6 +89,24 @@ final class LogCleaner {
             clean(cleaner, end.getAsLong());
             cleanedOffset = end.getAsLong();
             files.storeCleanedOffset(cleanedOffset);
+        }
+        return end;
+    }
+
+    /** {@return the end of the dirty segments before this offset that one cleaning can keep in the heap} */
+    private long endThatFits(long dueEnd) {
+        long end = cleanedOffset;
+        long leftBytes = HeapShare.limitOfOne(MOST_DIRTY_BYTES);
+        for (LogSegment segment : segments.all()) {
+            if (segment.endOffset() > cleanedOffset && segment.baseOffset() < dueEnd) {
+                leftBytes -= segment.sizeBytes();
+                end = leftBytes < 0 ? end : segment.endOffset();
+            }
+        }
+        if (end == cleanedOffset) {
+            throw new RecordFormatException(
+                    ErrorCode.RECORD_LIST_TOO_LARGE,
+                    "a segment needs more than a quarter of the heap (expected: a smaller segment.bytes, or a larger -Xmx)");
         }
         return end;
     }

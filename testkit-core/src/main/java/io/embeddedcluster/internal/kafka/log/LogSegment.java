@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class LogSegment {
 
     private static final int LEAST_INDEX_LENGTH = 16;
+    private static final int INDEX_ENTRY_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     private final DiskFile file;
     private final long baseOffset;
@@ -245,7 +246,8 @@ final class LogSegment {
 
     private void index(RecordBatch batch, int position) {
         if (batchCount == positions.length) {
-            int length = Math.max(LEAST_INDEX_LENGTH, 2 * batchCount);
+            int length = Math.max(LEAST_INDEX_LENGTH, batchCount + batchCount / 2);
+            file.countIndex((length - batchCount) * INDEX_ENTRY_BYTES);
             lastOffsets = Arrays.copyOf(lastOffsets, length);
             maxTimestamps = Arrays.copyOf(maxTimestamps, length);
             positions = Arrays.copyOf(positions, length);

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.replication;
 
+import io.embeddedcluster.internal.host.DiskFile;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.fetcher.FetchSettings;
@@ -179,8 +180,9 @@ public final class HostedReplicas {
             PartitionLog log = replica.log();
             long offset = Math.max(from, log.startOffset());
             while (offset < end) {
-                LogRead read = log.read(offset, Integer.MAX_VALUE, end, true);
-                if (!read.bytes().hasRemaining()) {
+                // A larger read would copy the parts of a file into the heap.
+                LogRead read = log.read(offset, DiskFile.LEAST_SHARED_BYTES, end, true);
+                if (read.sizeBytes() == 0) {
                     break;
                 }
                 batches.add(read.bytes());

@@ -8,7 +8,7 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.KafkaRequest;
 import io.embeddedcluster.internal.engine.admin.PartitionLeaders.Leadership;
 import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
-import io.embeddedcluster.internal.engine.kafka.StoredRecord;
+import io.embeddedcluster.internal.engine.kafka.StoredBatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +31,7 @@ class AdminTopicsTest {
         }
 
         @Override
-        public List<StoredRecord> records(int leader, TopicPartition partition, long end) {
+        public List<StoredBatch> records(int leader, TopicPartition partition, long end) {
             return List.of();
         }
     }

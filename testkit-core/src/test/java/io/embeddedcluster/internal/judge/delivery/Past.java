@@ -15,7 +15,6 @@ import io.embeddedcluster.internal.judge.operation.Acquired;
 import io.embeddedcluster.internal.judge.operation.Assigned;
 import io.embeddedcluster.internal.judge.operation.Call;
 import io.embeddedcluster.internal.judge.operation.Committed;
-import io.embeddedcluster.internal.judge.operation.Effect;
 import io.embeddedcluster.internal.judge.operation.Fetched;
 import io.embeddedcluster.internal.judge.operation.KafkaOperation;
 import io.embeddedcluster.internal.judge.operation.Left;
@@ -250,7 +249,7 @@ final class Past {
 
     private Evidence evidence() {
         return new Evidence(
-                        Effect.among(recording.operations(), effects),
+                        recording.operations(),
                         List.of(new LeaderLog(
                                 ORDERS, log, end(), new ReleasedRecords(0, releasedEnd), uncleanEpochs, false)),
                         mayCoordinatorsHaveLost)
@@ -262,7 +261,7 @@ final class Past {
     }
 
     List<Finding> hints() {
-        return DeliveryCheck.hints(evidence(), List.of());
+        return DeliveryCheck.hints(evidence(), !effects.isEmpty(), List.of());
     }
 
     List<Finding> findings(Guarantee guarantee) {
@@ -274,6 +273,7 @@ final class Past {
                                 Optional.empty(),
                                 FaultTimes.of(List::of)),
                         evidence(),
+                        effects::forEach,
                         List.of(),
                         nowMicros)
                 .findings();

@@ -4,7 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.EffectResult;
-import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.MessageHistory;
 import io.embeddedcluster.jms.internal.check.MessageLedger;
 import io.embeddedcluster.world.Message;
@@ -69,7 +69,7 @@ final class JmsHistory extends MessageHistory {
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> reported) {
+            ReportedEffects reported) {
         compareIfActive();
         return super.check(query, sources, naming, reported);
     }

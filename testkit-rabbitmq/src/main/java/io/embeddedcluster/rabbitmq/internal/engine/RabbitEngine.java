@@ -13,6 +13,7 @@ import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
+import io.embeddedcluster.internal.host.live.MappedFiles;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
 import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
@@ -33,7 +34,7 @@ public abstract class RabbitEngine extends LiveEngine {
 
     private final LiveNodes live;
     private final ClusterPlan plan;
-    private final DiskPolicy disks = new DiskPolicy(DiskSpace.sharing(), true);
+    private final DiskPolicy disks = new DiskPolicy(DiskSpace.sharing(MappedFiles.OF_JVM), true);
     private final Optional<TrustStoreFile> trustStore;
     private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
 

@@ -4,7 +4,7 @@ import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.EffectResult;
-import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.MessageHistory;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.observer.ClusterEvent;
@@ -102,7 +102,7 @@ final class RocketMqHistory extends MessageHistory implements ClusterObserver {
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> reported) {
+            ReportedEffects reported) {
         compare(false); // writes the causes of losses into the events
         logs(false).ifPresent(ledger::reportSkips);
         return super.check(query, sources, naming, reported);

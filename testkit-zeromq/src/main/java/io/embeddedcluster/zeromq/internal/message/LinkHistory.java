@@ -6,7 +6,7 @@ import io.embeddedcluster.history.Outcome;
 import io.embeddedcluster.internal.effect.EffectQuery;
 import io.embeddedcluster.internal.effect.EffectResult;
 import io.embeddedcluster.internal.effect.Guarantee;
-import io.embeddedcluster.internal.effect.ReportedEffect;
+import io.embeddedcluster.internal.effect.ReportedEffects;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.MessageHistory;
 import io.embeddedcluster.internal.history.FindingTally;
@@ -159,7 +159,7 @@ public final class LinkHistory extends MessageHistory {
             EffectQuery query,
             List<String> sources,
             Optional<Function<Message, Optional<String>>> naming,
-            List<ReportedEffect> reported) {
+            ReportedEffects reported) {
         Optional<String> obstacle = ledger.obstacle();
         if (obstacle.isPresent()) {
             return unknown(

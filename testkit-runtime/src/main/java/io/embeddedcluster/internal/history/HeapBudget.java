@@ -1,0 +1,54 @@
+package io.embeddedcluster.internal.history;
+
+import io.embeddedcluster.internal.config.Limit;
+import java.util.Locale;
+
+/** Counts the names that a check keeps, and ends the check before they fill the heap. Threading: one thread. */
+public final class HeapBudget {
+
+    /**
+     * The share of the heap that a check of effects may use for the effects that it must compare one by one, and again for their causes. Each
+     * needs about 200 bytes, and twice its text. An effect that has exactly one cause in a list or in Kafka needs only 20 bytes, unless the check
+     * is about order. Beyond this share, the check gives {@code incomplete-history}.
+     */
+    @Limit("Checks")
+    private static final int HEAP_PERCENT = 40;
+
+    private static final int BYTES_PER_NAME = 200;
+
+    private final String subject;
+    private final long limitBytes = Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT;
+    private long count;
+    private long usedBytes;
+
+    /** Begins with nothing used. The subject, such as "effects", names the counted things in the message. */
+    public HeapBudget(String subject) {
+        this.subject = subject;
+    }
+
+    /** Counts one more object with this name. */
+    public void add(String name) {
+        add(1, BYTES_PER_NAME + 2L * name.length());
+    }
+
+    /**
+     * Counts some more objects.
+     *
+     * @throws IncompleteHistoryException if they do not fit
+     */
+    public void add(long moreCount, long moreBytes) {
+        count += moreCount;
+        usedBytes += moreBytes;
+        if (usedBytes > limitBytes) {
+            throw new IncompleteHistoryException(
+                    String.format(
+                                    Locale.ROOT,
+                                    "the check must compare at least %,d %s, which need more than %,d MiB of the heap",
+                                    count,
+                                    subject,
+                                    limitBytes >> 20)
+                            + IncompleteHistoryException.REMEDY,
+                    null);
+        }
+    }
+}
