@@ -59,6 +59,7 @@ class RuntimeArchitectureTest extends ModuleRules {
             ".internal.passage",
             ".internal.host.live",
             ".internal.host.live.certificate",
+            ".internal.host.live.spill",
             ".internal.host.live.http",
             ".internal.jvm",
             ".internal.library",

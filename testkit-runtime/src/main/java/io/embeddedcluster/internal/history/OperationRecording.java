@@ -1,6 +1,6 @@
 package io.embeddedcluster.internal.history;
 
-import io.embeddedcluster.internal.host.live.SpillingLog;
+import io.embeddedcluster.internal.host.live.spill.SpillingLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;

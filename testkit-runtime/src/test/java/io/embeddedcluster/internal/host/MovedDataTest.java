@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.internal.host.live.MappedFiles;
+import io.embeddedcluster.internal.host.live.spill.MappedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

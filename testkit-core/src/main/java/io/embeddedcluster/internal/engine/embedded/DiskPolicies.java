@@ -3,7 +3,7 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.host.DiskSpace;
-import io.embeddedcluster.internal.host.live.MappedFiles;
+import io.embeddedcluster.internal.host.live.spill.MappedFiles;
 import io.embeddedcluster.internal.journal.Log;
 
 /** The sizes of the disks of brokers and quorum nodes. */

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host.live;
+package io.embeddedcluster.internal.host.live.spill;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host.live;
+package io.embeddedcluster.internal.host.live.spill;
 
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;

@@ -1,4 +1,4 @@
-package io.embeddedcluster.internal.host.live;
+package io.embeddedcluster.internal.host.live.spill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
