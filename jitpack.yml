@@ -1,4 +1,4 @@
-# JitPack builds a tag or a commit with these commands, and sets VERSION. See docs/team-repository.md.
+# JitPack builds a tag or a commit with these commands, and sets VERSION. See docs/setup.md.
 jdk:
   - openjdk25
 install:

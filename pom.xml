@@ -64,7 +64,7 @@
   </modules>
 
   <properties>
-    <!-- The version of all modules. A team sets its own version with -Drevision: see docs/team-repository.md. -->
+    <!-- The version of all modules. A team sets its own version with -Drevision: see docs/setup.md. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * repository, and its argument is the folder to fill.
  *
  * <p>The navigation is the guide, {@code docs/README.md}. A heading of the guide begins a part, and a list item that begins with a link is a
- * page. The items in the index of the recipes follow this index.
+ * page. The items in the index of a folder, such as the recipes, follow this index.
  *
  * <p>Pages and pictures keep their paths, so their links stay as they are. Each other linked file or folder becomes a text below {@code
  * source}, because the site knows no address of the repository.
@@ -24,7 +24,7 @@ final class Book {
 
     private static final Path README = Path.of("README.md");
     private static final Path GUIDE = Path.of("docs", "README.md");
-    private static final Path RECIPES = Path.of("docs", "recipes", "README.md");
+    private static final Path DOCS = GUIDE.getParent();
     private static final Path JAVADOC = Path.of("javadoc", "index.md");
 
     private static final Pattern HEADING = Pattern.compile("##+ (.*)");
@@ -83,9 +83,9 @@ final class Book {
         if (navigation.put(page, part + item.group(1) + "- [" + item.group(2) + "](" + slashed(page) + ")\n") != null) {
             throw new IllegalArgumentException(index + " lists " + page + " again (expected: one item for each page)");
         }
-        if (page.equals(RECIPES)) {
-            for (MatchResult recipe : ITEM.matcher(Files.readString(page)).results().toList()) {
-                list(page, recipe, "");
+        if (page.startsWith(DOCS) && page.endsWith(README)) {
+            for (MatchResult listed : ITEM.matcher(Files.readString(page)).results().toList()) {
+                list(page, listed, "");
             }
         }
     }

@@ -305,6 +305,24 @@
 
   <profiles>
     <profile>
+      <!-- Spring Boot 3.0 has no @ServiceConnection. Each other profile of this file turns this profile off. -->
+      <id>service-connection</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-testcontainers</artifactId>
+          <version>${spring.boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>spring-boot-3.0</id>
+    </profile>
+    <profile>
       <id>spring-boot-4</id>
       <properties>
         <testcontainers.version>2.0.5</testcontainers.version>
@@ -314,6 +332,12 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-kafka</artifactId>
+          <version>${spring.boot.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-testcontainers</artifactId>
           <version>${spring.boot.version}</version>
           <scope>test</scope>
         </dependency>

@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.kafka.ClusterPlan;
 import java.util.Collections;
 import java.util.Map;
@@ -15,7 +16,8 @@ import java.util.TreeMap;
  */
 public record TopicSpec(String name, int partitions, int replicationFactor, Map<String, String> config) {
 
-    /** The highest number of partitions of one topic. */
+    /** The highest number of partitions of a topic that a test declares. {@code Admin} can create a larger topic. */
+    @Limit("Kafka")
     public static final int MAX_PARTITIONS = 1_000;
 
     /**

@@ -1,5 +1,6 @@
 package io.embeddedcluster;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
 import io.embeddedcluster.internal.traffic.TrafficConfigs;
 import io.embeddedcluster.world.ClusterStateException;
@@ -16,6 +17,8 @@ import java.util.Optional;
 public final class TrafficBuilder {
 
     private static final int DEFAULT_RATE = 1_000;
+    /** The records that one traffic sends in a second. */
+    @Limit("Checks")
     private static final int MAX_RATE = 100_000;
 
     private final TrafficTopic written;

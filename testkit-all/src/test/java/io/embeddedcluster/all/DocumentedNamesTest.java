@@ -27,7 +27,7 @@ import picocli.CommandLine;
 class DocumentedNamesTest {
 
     private static final Path DOCS = Path.of("..", "docs");
-    private static final String REFERENCE = "other-languages-reference.md";
+    private static final String REFERENCE = "reference/programs.md";
 
     private static final Set<String> KEYS = new TreeSet<>();
     private static final Set<String> COMMANDS = new TreeSet<>();
@@ -77,8 +77,8 @@ class DocumentedNamesTest {
 
     @Test
     void eachOptionExists() throws IOException {
-        StringBuilder text = new StringBuilder(page(REFERENCE) + page("other-languages.md") + page("explore-in-ci.md"));
-        try (Stream<Path> files = Files.list(DOCS)) {
+        StringBuilder text = new StringBuilder(page(REFERENCE) + page("ci.md"));
+        try (Stream<Path> files = Files.walk(DOCS)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".md")).toList()) {
                 Files.readAllLines(file).stream()
@@ -105,7 +105,7 @@ class DocumentedNamesTest {
         assertThat(KEYS)
                 .containsAll(find(
                         key,
-                        find("(?s)### Addresses(.*?)\n#", page("world-reference.md"))
+                        find("(?s)### Addresses(.*?)\n#", page("reference/checks.md"))
                                 .get(0)))
                 .containsAll(
                         find(key, find("\\| printed keys (.*)", page(REFERENCE)).get(0)));

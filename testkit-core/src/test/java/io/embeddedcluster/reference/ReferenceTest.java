@@ -62,15 +62,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that {@code docs/reference.md} matches the code: the answers of a broker, the definitions of configs, and the Javadoc. To write the
- * page again, run this test with {@code -Dreference.rewrite}.
+ * Checks that some pages of {@code docs/reference} match the code: the answers of a broker, the definitions of configs, and the Javadoc. To write the
+ * pages again, run this test with {@code -Dreference.rewrite}.
  */
 class ReferenceTest {
 
-    private static final Path PAGE = Path.of("../docs/reference.md");
-
-    /** Begins the part of the page about Redis, which a test of {@code testkit-redis} writes. */
-    private static final String REDIS = "\n## Redis commands\n";
+    private static final Path FOLDER = Path.of("../docs/reference");
 
     private static final List<Class<?>> FAULTS = List.of(
             Faults.class,
@@ -98,13 +95,34 @@ class ReferenceTest {
             OpCode.CREATE_SESSION, OpCode.CLOSE_SESSION, OpCode.AUTH, OpCode.SASL, OpCode.SYNC, OpCode.CHECK);
 
     @Test
-    void thePageMatchesTheCode() throws IOException {
-        String present = Files.readString(PAGE);
-        String page = page() + present.substring(present.indexOf(REDIS));
+    void theCatalogueOfKafkaMatchesTheCode() throws IOException {
+        assertMatches("kafka-catalogue.md", page());
+    }
+
+    @Test
+    void theFaultsMatchTheCode() throws IOException {
+        assertMatches("faults.md", """
+                # Methods that inject faults
+
+                `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
+                These methods return the other types.
+                [Faults](../faults.md) has examples.
+
+                """ + faults());
+    }
+
+    @Test
+    void theLimitsMatchTheCode() throws IOException {
+        assertMatches("limits.md", LimitsPage.text());
+    }
+
+    private static void assertMatches(String name, String page) throws IOException {
+        Path file = FOLDER.resolve(name);
         if (System.getProperty("reference.rewrite") != null) {
-            Files.writeString(PAGE, page);
+            Files.writeString(file, page);
         }
-        assertThat(PAGE)
+
+        assertThat(file)
                 .as("the page that matches the code; run this test with -Dreference.rewrite to write it")
                 .usingCharset(StandardCharsets.UTF_8)
                 .hasContent(page);
@@ -128,17 +146,7 @@ class ReferenceTest {
 
     private static String page() throws IOException {
         return """
-                # Reference
-
-                This page lists what the faults and the servers of Kafka, ZooKeeper and Redis can do. Each other system has its list on its own page.
-                [Divergence](divergence.md) lists the differences from the real servers.
-
-                - [Kafka's API](#kafkas-api)
-                - [ZooKeeper's operations](#zookeepers-operations)
-                - [Configs of topics](#configs-of-topics), [of groups](#configs-of-groups), [of brokers](#configs-of-brokers), [of quorum nodes](#configs-of-quorum-nodes)
-                - [Anomalies](#anomalies), [findings of a history](#findings-of-a-history), [planted bugs](#planted-bugs)
-                - [Faults](#faults)
-                - [Redis commands](#redis-commands), [configs of Redis servers](#configs-of-redis-servers)
+                # Kafka and ZooKeeper: requests, configs and anomalies
 
                 ## Kafka's API
 
@@ -166,7 +174,7 @@ class ReferenceTest {
 
                 Set them with `brokerConfig`.
                 Kafka's [other configs](#other-configs-of-brokers) have no effect, or are refused.
-                Brokers also show the configs of their [listeners](security.md#several-listeners), which a test cannot set.
+                Brokers also show the configs of their [listeners](kafka.md#several-listeners), which a test cannot set.
 
                 %s
                 ### Other configs of brokers
@@ -189,20 +197,13 @@ class ReferenceTest {
                 %s
                 ## Findings of a history
 
-                A [history](history.md) shows these findings: first for Kafka, then for ZooKeeper, each with the most serious first.
+                A [history](../checks.md#histories) shows these findings: first for Kafka, then for ZooKeeper, each with the most serious first.
                 A finding that is not allowed fails the check.
 
                 %s
                 ## Planted bugs
 
-                A test can [plant these bugs](history.md#prove-that-your-test-can-fail) in the brokers.
-
-                %s
-                ## Faults
-
-                `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
-                These methods return the other types.
-                [Faults](faults.md) has examples.
+                A test can [plant these bugs](../checks.md#prove-that-your-test-can-fail) in the brokers.
 
                 %s""".formatted(
                         kafkaApi(),
@@ -214,8 +215,7 @@ class ReferenceTest {
                         quorumConfigs(),
                         anomalyTable(),
                         findings(),
-                        bugs(),
-                        faults());
+                        bugs());
     }
 
     private static Table kafkaApi() throws IOException {
@@ -338,7 +338,7 @@ class ReferenceTest {
             SourceDocumentation documentation = SourceDocumentation.of(type);
             Table table = new Table(type.isEnum() ? "Constant" : "Member", "What it does");
             documentation.members().forEach((name, sentence) -> table.row(code(name), sentence));
-            text.append("### ").append(type.getSimpleName()).append("\n\n");
+            text.append("## ").append(type.getSimpleName()).append("\n\n");
             text.append(documentation.summary()).append("\n\n").append(table).append('\n');
         }
         return text.toString().stripTrailing() + "\n";

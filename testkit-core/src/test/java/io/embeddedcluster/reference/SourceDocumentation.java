@@ -101,13 +101,13 @@ final class SourceDocumentation {
         return docs.getDocCommentTree(TreePath.getPath(unit, tree));
     }
 
-    private static String markdown(List<? extends DocTree> trees) {
+    static String markdown(List<? extends DocTree> trees) {
         return inOneLine(trees.stream().map(SourceDocumentation::markdown).collect(joining()));
     }
 
     private static String markdown(DocTree tree) {
         if (tree instanceof LiteralTree code) {
-            return "`" + code.getBody() + "`";
+            return "`" + code.getBody().getBody().strip() + "`";
         }
         if (tree instanceof LinkTree link) {
             return "`"

@@ -36,14 +36,8 @@ class RepositoryTidyTest {
 
     private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
 
-    /** The numbers of tests that have run, that have passed, and that have not run. */
-    private static final Pattern ALL_APACHE_TESTS =
-            Pattern.compile("\\*\\*All\\*\\* \\| (\\d+) \\| (\\d+) \\| \\d+ \\| (\\d+)");
-
     /** A list item that begins with a link to a page. The navigation of the site has these pages. */
     private static final Pattern LISTED_PAGE = Pattern.compile("^ *- \\[[^]]*]\\(([^)#]*\\.md)\\)", Pattern.MULTILINE);
-
-    private static final Pattern FIRST_TRY = Pattern.compile("found \\d+ of \\d+ new bugs");
 
     private static List<MatchResult> matches(Pattern pattern, String text) {
         return pattern.matcher(text).results().toList();
@@ -73,24 +67,6 @@ class RepositoryTidyTest {
     }
 
     @Test
-    void theReadmeCountsApachesTestsAsTheirPageDoes() throws IOException {
-        String page = Files.readString(REPOSITORY.resolve("verification/apache-tests.md"));
-        MatchResult all = matches(ALL_APACHE_TESTS, page).get(0);
-
-        assertThat(Files.readString(README).replace(",", ""))
-                .contains(all.group(2) + " of the " + all.group(1), all.group(3) + " further tests");
-    }
-
-    @Test
-    void theReadmeHasTheLastFirstTryOfTheCorpus() throws IOException {
-        String page = Files.readString(REPOSITORY.resolve("verification/corpus.md"));
-
-        assertThat(README)
-                .content(StandardCharsets.UTF_8)
-                .contains(matches(FIRST_TRY, page).get(0).group());
-    }
-
-    @Test
     void eachPageIsListedOnceForTheNavigation() throws IOException {
         List<Path> listed = new ArrayList<>(List.of(README, GUIDE));
         for (Path index : documents()) {
@@ -102,7 +78,7 @@ class RepositoryTidyTest {
         }
 
         assertThat(listed)
-                .as("the list items of the guide, and of the index of the recipes")
+                .as("the list items of the guide, and of the indexes of the recipes and of the reference")
                 .containsExactlyInAnyOrderElementsOf(documents());
     }
 

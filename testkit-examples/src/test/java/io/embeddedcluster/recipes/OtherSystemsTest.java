@@ -44,7 +44,7 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Makes the calls that {@code docs/recipes/other-systems.md} lists for each system. */
+/** Makes the calls that the manual shows for each system. */
 @Tag("slow")
 class OtherSystemsTest {
 

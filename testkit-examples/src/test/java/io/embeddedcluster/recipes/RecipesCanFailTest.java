@@ -20,15 +20,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecipesCanFailTest {
 
     /**
-     * The first two pages have no test. The drop-in would change the other tests of this module. Only an exploration finds the nightly bug. The
-     * module {@code testkit-connect} breaks the last two tests.
+     * The first page has no test. The drop-in would change the other tests of this module, so it breaks its two tests itself. So does the module
+     * {@code testkit-connect}.
      */
     private static final Set<String> OTHER_PAGES = Set.of(
             "README.md",
-            "other-systems.md",
+            "service-connection.md",
             "testcontainers.md",
-            "ci-nightly.md",
-            "kafka-connect.md",
+                        "kafka-connect.md",
             "mirror-maker.md");
 
     static List<Recipe> recipes() throws IOException {

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Checks the timeouts in {@code docs/waiting.md}: their defaults, and that the configs next to them make the wait shorter. A client that
+ * Checks the timeouts in {@code docs/troubleshooting.md}: their defaults, and that the configs next to them make the wait shorter. A client that
  * still used its default would exceed the time limit of the test. Other tests check the remaining rows: {@code RequestFaultTest} for lost
  * answers, {@code TransactionTestCases} for open transactions, and {@code LateGroupTest} for groups that start at the end.
  */
@@ -66,7 +66,7 @@ class WaitingPageTest {
         Map<String, Object> defaults = new HashMap<>(ConsumerConfig.configDef().defaultValues());
         defaults.putAll(ProducerConfig.configDef().defaultValues());
 
-        String page = Files.readString(Path.of("..", "docs", "waiting.md"));
+        String page = Files.readString(Path.of("..", "docs", "troubleshooting.md"));
         Map<String, Long> told = ROW.matcher(page)
                 .results()
                 .collect(Collectors.toMap(

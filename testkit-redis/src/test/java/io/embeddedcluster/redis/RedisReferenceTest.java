@@ -20,20 +20,19 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Checks that the part of {@code docs/reference.md} about Redis matches the answers of a server. To write this part again, run this test with
+ * Checks that {@code docs/reference/redis-commands.md} matches the answers of a server. To write the page again, run this test with
  * {@code -Dreference.rewrite}.
  */
 class RedisReferenceTest {
 
-    private static final Path PAGE = Path.of("../docs/reference.md");
+    private static final Path PAGE = Path.of("../docs/reference/redis-commands.md");
     private static final Path NAMES =
             Path.of("src/main/resources/io/embeddedcluster/redis/internal/command/commands.properties");
-    private static final String BEGINNING = "\n## Redis commands\n";
+    private static final String BEGINNING = "# Redis: commands and configs\n";
 
     @Test
     void thePageMatchesTheServer() throws IOException {
-        String page = Files.readString(PAGE);
-        String expected = page.substring(0, page.indexOf(BEGINNING)) + BEGINNING + part();
+        String expected = BEGINNING + part();
         if (System.getProperty("reference.rewrite") != null) {
             Files.writeString(PAGE, expected);
         }
@@ -79,7 +78,7 @@ class RedisReferenceTest {
                     ## Configs of Redis servers
 
                     Set them with `@EmbeddedRedis(config = …)`, with `RedisCluster.builder().config(…)`, or with `CONFIG SET`.
-                    A server can also start with [`rename-command`](redis-production.md#renamed-commands).
+                    A server can also start with [`rename-command`](redis.md#settings-of-production).
                     The testkit refuses all other names.
 
                     | Config | Default | Purpose |

@@ -1,5 +1,6 @@
 package io.embeddedcluster.check;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.util.List;
 
 /**
@@ -11,7 +12,8 @@ import java.util.List;
  */
 public record CheckResult(List<Anomaly> anomalies, String summary) {
 
-    /** The highest number of anomalies in one result. */
+    /** The highest number of anomalies in the result of one check. */
+    @Limit("Checks")
     public static final int MAX_ANOMALIES = 100;
 
     /** Copies the list. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.linearizability;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Puts the beginnings and ends of calls into one order. Threading: any thread; the lock is not held during a call. */
 final class Recorder {
 
+    /** The calls in one check of linearizability. With more calls, the result is unknown. */
+    @Limit("Checks")
     static final int MAX_CALLS = 2_000_000;
 
     /**

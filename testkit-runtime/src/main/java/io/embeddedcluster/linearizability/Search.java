@@ -1,5 +1,6 @@
 package io.embeddedcluster.linearizability;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Search<S> {
 
+    /** The memory of one search for a linearizable order. Beyond it, the result is unknown. */
+    @Limit("Checks")
     static final long MAX_PATH_BYTES = 256L << 20;
 
     enum End {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.traffic;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.Engine;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Sends the records of a traffic at a steady rate, on its own thread. The producer chooses the partitions. Threading: any thread. */
 public final class Sender implements AutoCloseable {
 
-    /** The ledger and the check of the log need some hundred bytes for each record. */
+    /** The records of one traffic. Its check needs some hundred bytes for each record. */
+    @Limit("Checks")
     public static final int MAX_RECORDS = 1_000_000;
 
     private static final long MICROS_PER_SECOND = 1_000_000;

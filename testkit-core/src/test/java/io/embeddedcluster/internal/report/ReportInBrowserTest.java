@@ -256,7 +256,7 @@ class ReportInBrowserTest {
     @Test
     void eachDocumentedFaultHasAFamily() throws IOException {
         String tables =
-                Files.readString(Path.of("..", "docs", "faults-reference.md")).split("## Faults by name", -1)[1];
+                Files.readString(Path.of("..", "docs", "reference", "faults-by-name.md")).split("\n## Faults by name", -1)[1];
         List<String> faults = Pattern.compile("(?:\\||`,) `([a-z-]+)`(?=,| \\|)")
                 .matcher(tables)
                 .results()

@@ -74,7 +74,7 @@ class SiteInBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"accept a find, docs/explore-results.html", "Testcontainers, docs/drop-in.html", "KRaft, README.html"})
+    @CsvSource({"accept a bug, docs/explore-results.html", "Testcontainers, docs/drop-in.html", "Sentinels, docs/redis.html"})
     void oneOfTheFirstResultsOfASearchLeadsToThePageOfItsSubject(String words, String page) {
         search(words);
 
@@ -95,9 +95,9 @@ class SiteInBrowserTest {
     void navigationLeadsFromPageToPage() {
         follow("#mdbook-sidebar a[href$=\"docs/kafka.html\"]");
         awaitPage("docs/kafka.html");
-        follow("#mdbook-sidebar a[href$=\"docs/security.html\"]");
+        follow("#mdbook-sidebar a[href$=\"docs/schema-registry.html\"]");
 
-        awaitPage("docs/security.html");
+        awaitPage("docs/schema-registry.html");
         assertThat(browser.text("#mdbook-sidebar")).containsSubsequence("Tutorial", "Explanations", "Reference");
     }
 

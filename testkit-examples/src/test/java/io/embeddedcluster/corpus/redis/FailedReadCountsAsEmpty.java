@@ -23,9 +23,7 @@ class FailedReadCountsAsEmpty extends Entry {
     record Cart(HostAndPort server, boolean isWrong) {
 
         void add(String item) {
-            // tag::mistake[]
             String items = isWrong ? readOr("cart", "") : read("cart");
-            // end::mistake[]
             write("cart", items + item + ";");
         }
 

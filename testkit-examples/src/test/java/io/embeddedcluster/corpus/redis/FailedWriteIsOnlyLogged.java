@@ -22,7 +22,6 @@ class FailedWriteIsOnlyLogged extends Entry {
 
     record Keys(HostAndPort server, boolean isWrong) {
         void add(String key) {
-            // tag::mistake[]
             try (Jedis redis = new Jedis(server)) {
                 redis.sadd("keys", key);
             } catch (JedisException failed) {
@@ -32,7 +31,6 @@ class FailedWriteIsOnlyLogged extends Entry {
                     throw failed;
                 }
             }
-            // end::mistake[]
         }
 
         Set<String> all() {

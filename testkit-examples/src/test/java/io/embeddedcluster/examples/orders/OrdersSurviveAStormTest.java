@@ -9,11 +9,9 @@ import io.embeddedcluster.world.Storm;
 import io.embeddedcluster.world.junit.ChaosTest;
 
 /** Each order is placed exactly once, although one fault follows another. Each run has its own cluster. */
-// tag::readme[]
 @EmbeddedCluster(brokers = 3, quorum = 3, topics = @Topic(name = "orders", replicationFactor = 3))
 class OrdersSurviveAStormTest {
 
-    // tag::method[]
     @ChaosTest(runs = 3)
     void eachOrderIsPlacedOnce(Cluster cluster, Storm storm) {
         int placed = 0;
@@ -25,6 +23,4 @@ class OrdersSurviveAStormTest {
 
         assertThat(cluster.records("orders")).hasSize(placed);
     }
-    // end::method[]
 }
-// end::readme[]

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a test of an application with a mistake. The test looks like a normal test of a team, so it fails. The build expects exactly the
- * failure that {@code docs/kafka-mistakes.md} shows.
+ * failure that {@code pitfalls.txt} shows.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * Compares the failure of a test with {@code docs/kafka-mistakes.md}. After each block of output, the page links to the test. In the output,
+ * Compares the failure of a test with {@code pitfalls.txt}. After each block of output, the page links to the test. In the output,
  * {@code …} replaces omitted text.
  */
 class MistakesPage implements InvocationInterceptor {
@@ -48,7 +48,7 @@ class MistakesPage implements InvocationInterceptor {
     }
 
     private static Map<String, String> byTest(Pattern textAndTest) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "kafka-mistakes.md"));
+        String page = Files.readString(Path.of("src", "test", "resources", "pitfalls.txt"));
         return textAndTest
                 .matcher(page)
                 .results()

@@ -1,6 +1,5 @@
 package io.embeddedcluster.junit5.curator;
 
-// tag::readme[]
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
@@ -30,4 +29,3 @@ class CutOffClientTest {
         assertThat(cutOff.timesFired()).isPositive();
     }
 }
-// end::readme[]

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.application;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.FaultKind;
@@ -31,6 +32,8 @@ public final class ApplicationEngine extends LiveEngine {
     /** The name of the anomaly if a thread of an instance has died. */
     public static final String DIED = "instance-failed";
 
+    /** The instances of one application. */
+    @Limit("Explorations")
     private static final int MOST_INSTANCES = 100;
 
     /** At the end of the world, an instance has this time to close in order. Then its connections end, and its threads are interrupted. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.catalog;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.history.RecordText;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,11 @@ import java.util.stream.Stream;
 /** Collects the answer to {@link ServerData#values}, and limits its size. Threading: one thread at a time. */
 public final class StoredValues {
 
-    /** The highest number of places, and of the values of one place. */
+    /**
+     * The keys, znodes or tables that an exploration compares, and the values of each. Of a longer topic, queue or list, it compares only
+     * the length.
+     */
+    @Limit("Explorations")
     public static final int MAX_COUNT = 1_000;
 
     private static final List<String> TOO_MANY = List.of("more than 1,000 values");

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.history;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.live.spill.SpillingLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,12 +25,18 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class OperationRecording<T> implements AutoCloseable {
 
+    /**
+     * The part of a history that stays in the heap. The rest lies in a temporary file. A check reads all of it, and gives {@code
+     * incomplete-history} beyond three quarters of the heap, so call {@code history().clear()} now and then in a long test.
+     */
+    @Limit("Checks")
     private static final long MEMORY_BYTES = 32 << 20;
 
     /** A check needs about so much heap for each operation, and twice the operation's bytes. */
     private static final long HEAP_BYTES_PER_OPERATION = 160;
 
-    /** A killed node never answers its requests. If there are more, the oldest request is stored as unanswered. */
+    /** The requests of a history that wait for their answers. Beyond this number, the oldest request is stored as unanswered. */
+    @Limit("Checks")
     static final int MAX_UNANSWERED = 100_000;
 
     private final LongSupplier clockMicros;

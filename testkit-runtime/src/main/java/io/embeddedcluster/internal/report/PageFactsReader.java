@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.report;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
@@ -17,7 +18,8 @@ import java.util.stream.LongStream;
 /** Asks a timeline once for all that its page shows. If a part cannot be read, the page has the other parts and a note. */
 final class PageFactsReader {
 
-    /** A browser needs seconds to open a page with more operations. */
+    /** The operations on the page of a run, around the fault or the most serious finding. A browser needs seconds for more. */
+    @Limit("Explorations")
     static final int MAX_OPERATIONS = 200_000;
 
     /** The page of an exploration has many runs. So it has only this many operations and entries of each run with faults. */

@@ -23,7 +23,7 @@ final class Project {
             "\\w+\\.((github|gitlab|bitbucket|apache|eclipse|springframework|google|co|com|org|gov|ac)\\.)?+\\w+\\.");
 
     private static final String OF_TESTKIT = "io.embeddedcluster.";
-    private static final String RULES = " The rules are in docs/faults.md#modules-of-your-project.";
+    private static final String RULES = " The rules are in docs/reference/faults-by-name.md#modules.";
 
     /** The part that a folder or jar of the project plays for the test. */
     private enum Role {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table of settings in {@code docs/settings.md} with the code. */
+/** Compares the table of settings in {@code docs/reference/settings.md} with the code. */
 class SettingsPageTest {
 
     /** Matches each setting in the first column. */
@@ -17,7 +17,7 @@ class SettingsPageTest {
 
     @Test
     void theTableHasEachSettingOnce() throws IOException {
-        List<String> documented = SETTING.matcher(Files.readString(Path.of("..", "docs", "settings.md")))
+        List<String> documented = SETTING.matcher(Files.readString(Path.of("..", "docs", "reference", "settings.md")))
                 .results()
                 .map(setting -> setting.group(1))
                 .toList();

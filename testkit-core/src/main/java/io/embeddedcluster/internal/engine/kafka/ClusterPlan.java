@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.engine.kafka;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.ShownConfigs;
 import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
@@ -52,18 +53,22 @@ public record ClusterPlan(
         int quorumPortBase) {
 
     /** The largest number of brokers in one cluster. */
+    @Limit("Kafka")
     public static final int MAX_BROKERS = 32;
 
     /** The highest node id that the first broker may have. */
     public static final int MAX_FIRST_BROKER_ID = 500;
 
     /** The largest number of voting quorum nodes in one cluster. */
+    @Limit("ZooKeeper")
     public static final int MAX_QUORUM = 9;
 
     /** The largest number of quorum nodes without a vote in one cluster. */
+    @Limit("ZooKeeper")
     public static final int MAX_OBSERVERS = 9;
 
     /** The largest number of zones: one for each letter. */
+    @Limit("Kafka")
     public static final int MAX_ZONES = 26;
 
     /** The config that puts a broker into a zone. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.judge.operation;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.kafka.record.LogRecord;
 import io.embeddedcluster.internal.kafka.record.RecordBatch;
 import io.embeddedcluster.internal.kafka.record.RecordFormatException;
@@ -16,7 +17,11 @@ import java.util.zip.CRC32C;
  */
 public record SentBatch(ProducerEpoch producer, int baseSequence, int recordCount, long fingerprint, ByteBuffer bytes) {
 
-    /** Tests send a few small records at a time. Copies of full batches would slow a producer down. */
+    /**
+     * A Kafka batch whose records a history keeps. If a larger batch is lost, a check of effects has no result. Copies of full batches
+     * would slow a producer down.
+     */
+    @Limit("Checks")
     private static final int MAX_KEPT_BYTES = 1_024;
 
     private static final ByteBuffer NOT_KEPT = ByteBuffer.allocate(0).asReadOnlyBuffer();

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.config;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.ConfigDefinition;
 import io.embeddedcluster.internal.config.ConfigReader;
 import io.embeddedcluster.internal.config.ConfigValues;
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerConfig implements ConfigReader {
 
-    /** The maximum number of partitions that one request may try to create. */
+    /** The maximum number of partitions that one request may try to create, as in Kafka. */
+    @Limit("Kafka")
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
     /** The session timeout of a broker, in milliseconds. After this time without a sign of life, the ensemble declares the broker dead. */

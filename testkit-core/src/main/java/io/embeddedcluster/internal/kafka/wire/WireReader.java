@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,8 @@ public final class WireReader {
      */
     public static final int MAX_STRING_BYTES = Short.MAX_VALUE;
 
-    /** The maximum number of elements in an array; observed: kafka-clients 4.4.0 has the same limit. */
+    /** The elements of one array in a request, as in kafka-clients 4.4.0. A longer array closes the connection. */
+    @Limit("Kafka")
     public static final int MAX_ARRAY_LENGTH = 1_000_000;
 
     /** The maximum number of tagged fields in one structure; observed: kafka-clients 4.4.0 has the same limit. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.kafka.znode;
 
+import io.embeddedcluster.internal.config.Limit;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -24,7 +25,11 @@ import java.util.function.UnaryOperator;
  */
 public final class WatchedZnode<T> implements ZnodeStore.Listener {
 
-    /** ZooKeeper closes the connection of a client that writes more than 1 MB. */
+    /**
+     * The ACLs of a cluster, which is about 7,500 of them; and likewise its SCRAM credentials, and its quotas. A further change gets
+     * {@code POLICY_VIOLATION}, because each kind lies in one znode.
+     */
+    @Limit("Kafka")
     private static final int MAX_BYTES = 1_000_000;
 
     /** An attempt fails only if another change succeeds at the same time. */

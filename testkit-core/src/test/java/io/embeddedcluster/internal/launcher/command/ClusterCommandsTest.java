@@ -242,7 +242,7 @@ class ClusterCommandsTest {
 
     @Test
     void theGuideListsThem() throws IOException {
-        List<String> guide = Files.readAllLines(Path.of("..", "docs", "other-languages-reference.md"));
+        List<String> guide = Files.readAllLines(Path.of("..", "docs", "reference", "programs.md"));
         Stream.of(answer("help").substring("ok ".length()).split("; ", -1))
                 .flatMap(ClusterCommandsTest::eachCondition)
                 .forEach(usage -> assertThat(guide)

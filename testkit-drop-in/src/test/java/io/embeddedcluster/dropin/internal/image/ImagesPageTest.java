@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Compares the table of images in {@code docs/drop-in-reference.md} with the code. */
+/** Compares the table of images in {@code docs/reference/drop-in.md} with the code. */
 class ImagesPageTest {
 
     /** Matches each image in the first column. */
@@ -17,7 +17,7 @@ class ImagesPageTest {
 
     @Test
     void eachImageOfTheTableIsServed() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "drop-in-reference.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference", "drop-in.md"));
         String table = page.split("\n## Images\n", -1)[1].split("\n#", -1)[0];
         List<String> images =
                 IMAGE.matcher(table).results().map(image -> image.group(1)).toList();

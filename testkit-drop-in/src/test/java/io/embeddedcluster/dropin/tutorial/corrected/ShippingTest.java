@@ -17,7 +17,6 @@ import org.springframework.kafka.test.context.EmbeddedKafka;
 @Tag("explores")
 @Tag("comparison")
 @Tutorial
-// tag::test[]
 @SpringBootTest(properties = "spring.datasource.url=jdbc:tc:postgresql:14:///shop?TC_INITSCRIPT=keyed.sql")
 @EmbeddedKafka(topics = "orders", partitions = 1)
 class ShippingTest {
@@ -44,4 +43,3 @@ class ShippingTest {
         return database.queryForList("select order_id from shipments order by 1", String.class);
     }
 }
-// end::test[]

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Judges the calls of a failed test by their answers and their work, as the table of {@code docs/explore-rules.md} says. */
+/** Judges the calls of a failed test by their answers and their work, as the table of {@code docs/reference/exploration.md} says. */
 final class CallRules {
 
     private final FailedTest failed;

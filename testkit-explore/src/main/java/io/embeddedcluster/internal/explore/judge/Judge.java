@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
 import io.embeddedcluster.internal.explore.judge.Evidence.Faults;
 
 /**
- * The rules of {@code docs/explore-rules.md}. A find needs positive evidence, and then a {@link Confirmation}.
+ * The rules of {@code docs/reference/exploration.md}. A find needs positive evidence, and then a {@link Confirmation}.
  * If no rule gives this evidence, the case is not judged. Add no rule for one example.
  */
 public final class Judge {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.record;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.WorkKind;
 import java.io.Serializable;
@@ -37,7 +38,8 @@ public record Usual(
         @Nullable List<TestCalls> calls)
         implements Serializable {
 
-    /** With more answers and effects, a run is so slow that an exploration could try only a few cases. */
+    /** The requests and effects of an explored test. With more, a run is so slow that the testkit does not explore the test. */
+    @Limit("Explorations")
     public static final int MOST_STEPS = 100_000;
 
     /** {@return the kinds of work that a complete run has, in the order of their first steps} */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run.hold;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.explore.record.Waits;
 import io.embeddedcluster.internal.explore.record.Waits.End;
 import io.embeddedcluster.internal.rest.Activity;
@@ -36,7 +37,11 @@ public final class HeldTest {
     /** Each look costs processor time. So a test that waits in vain pauses for one part in so many of the rest so far. */
     private static final int REST_PER_PAUSE = 16;
 
-    /** Each hold of a round costs processor time in each run, so a longer loop gets none. */
+    /**
+     * The rounds of a loop in which a test sends and waits, if the testkit is to hold the test in each round. A longer test can end before
+     * a duplicate arrives, and miss the bug.
+     */
+    @Limit("Explorations")
     private static final int MOST_ROUNDS = 50;
 
     private record Visit(String place, int faultCount) {}

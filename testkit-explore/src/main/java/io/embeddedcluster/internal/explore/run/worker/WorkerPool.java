@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.run.worker;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.process.Janitor;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -22,7 +23,11 @@ public final class WorkerPool {
     /** The memory that a worker needs beside a heap like the heap of this JVM. */
     private static final long OVERHEAD_BYTES = 400L << 20;
 
-    /** Each further worker must become warm first, and an exploration has only about a hundred cases. */
+    /**
+     * The workers that an exploration starts by default. Each further worker must become warm first, which does not pay for a hundred
+     * cases.
+     */
+    @Limit("Explorations")
     private static final int MOST_WORKERS = 16;
 
     private final List<WorkerJvm> taken = new ArrayList<>();
