@@ -1,6 +1,5 @@
 package io.embeddedcluster.reference;
 
-import java.util.Comparator;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import io.embeddedcluster.internal.config.Limit;
@@ -9,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,7 +50,10 @@ final class LimitsPage {
             for (Path folder : folders) {
                 for (Path file : markedIn(folder)) {
                     marked.add(file);
-                    types.add(folder.relativize(file).toString().replaceAll("[/\\\\]", ".").replace(".java", ""));
+                    types.add(folder.relativize(file)
+                            .toString()
+                            .replaceAll("[/\\\\]", ".")
+                            .replace(".java", ""));
                 }
             }
             // The libraries of other modules are missing, but no constant needs them.
@@ -81,20 +84,25 @@ final class LimitsPage {
             tables.computeIfAbsent(limit.value(), heading -> new Table("Limit", "Of what"))
                     .row(
                             amount(constant),
-                            SourceDocumentation.markdown(docs.getDocCommentTree(constant).getFullBody()));
+                            SourceDocumentation.markdown(
+                                    docs.getDocCommentTree(constant).getFullBody()));
         }
         element.getEnclosedElements().forEach(this::add);
     }
 
     private static String amount(VariableElement constant) {
         String name = constant.getSimpleName().toString();
-        long value = ((Number) Objects.requireNonNull(constant.getConstantValue(), name + " is no constant")).longValue();
+        long value =
+                ((Number) Objects.requireNonNull(constant.getConstantValue(), name + " is no constant")).longValue();
         if (!name.endsWith("_BYTES")) {
             return String.format(Locale.ROOT, name.endsWith("_PERCENT") ? "%d %%" : "%,d", value);
         }
         int power = Math.min(3, Long.numberOfTrailingZeros(value) / 10);
         return String.format(
-                Locale.ROOT, "%,d %s", value >> 10 * power, List.of("bytes", "KiB", "MiB", "GiB").get(power));
+                Locale.ROOT,
+                "%,d %s",
+                value >> 10 * power,
+                List.of("bytes", "KiB", "MiB", "GiB").get(power));
     }
 
     private String markdown() {

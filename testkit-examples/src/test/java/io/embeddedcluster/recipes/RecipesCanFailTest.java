@@ -23,12 +23,8 @@ class RecipesCanFailTest {
      * The first page has no test. The drop-in would change the other tests of this module, so it breaks its two tests itself. So does the module
      * {@code testkit-connect}.
      */
-    private static final Set<String> OTHER_PAGES = Set.of(
-            "README.md",
-            "service-connection.md",
-            "testcontainers.md",
-                        "kafka-connect.md",
-            "mirror-maker.md");
+    private static final Set<String> OTHER_PAGES =
+            Set.of("README.md", "service-connection.md", "testcontainers.md", "kafka-connect.md", "mirror-maker.md");
 
     static List<Recipe> recipes() throws IOException {
         try (Stream<Path> pages = Files.list(Recipe.FOLDER)) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A message is no input of the test if the main sources send it. The tests compile a project with both kinds of sources. */
 @Timeout(300)
 @Tag("explores")
-@Tag("slow")
+@Tag("comparison")
 @Isolated("without workers, the agent shows the calls of all tests of this JVM")
 class SendsOfMainSourcesTest {
     private static final String MAIN = """

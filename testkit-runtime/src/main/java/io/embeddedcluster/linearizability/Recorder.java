@@ -1,7 +1,7 @@
 package io.embeddedcluster.linearizability;
 
-import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.config.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -255,8 +255,8 @@ class ReportInBrowserTest {
 
     @Test
     void eachDocumentedFaultHasAFamily() throws IOException {
-        String tables =
-                Files.readString(Path.of("..", "docs", "reference", "faults-by-name.md")).split("\n## Faults by name", -1)[1];
+        String tables = Files.readString(Path.of("..", "docs", "reference", "faults-by-name.md"))
+                .split("\n## Faults by name", -1)[1];
         List<String> faults = Pattern.compile("(?:\\||`,) `([a-z-]+)`(?=,| \\|)")
                 .matcher(tables)
                 .results()

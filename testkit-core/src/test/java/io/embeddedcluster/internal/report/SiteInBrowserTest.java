@@ -74,7 +74,11 @@ class SiteInBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"accept a bug, docs/explore-results.html", "Testcontainers, docs/drop-in.html", "Sentinels, docs/redis.html"})
+    @CsvSource({
+        "accept a bug, docs/explore-results.html",
+        "Testcontainers, docs/drop-in.html",
+        "Sentinels, docs/redis.html"
+    })
     void oneOfTheFirstResultsOfASearchLeadsToThePageOfItsSubject(String words, String page) {
         search(words);
 

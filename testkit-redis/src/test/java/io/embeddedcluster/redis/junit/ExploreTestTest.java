@@ -50,7 +50,7 @@ import redis.clients.jedis.params.SetParams;
 /** Explorations with Redis alone. The corpus in {@code testkit-examples} shows what they find. */
 @Timeout(300)
 @Tag("explores")
-@Tag("slow")
+@Tag("comparison")
 class ExploreTestTest {
 
     @Test

@@ -41,7 +41,7 @@ import redis.clients.jedis.Jedis;
 /** Neither the way in which a test waits nor the length of its wait changes a result. */
 @Timeout(300)
 @Tag("explores")
-@Tag("slow")
+@Tag("comparison")
 class WaitsUntilRestTest {
 
     private static final String ONLY_LOST_REQUESTS =

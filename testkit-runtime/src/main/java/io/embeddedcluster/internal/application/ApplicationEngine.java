@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.application;
 
-import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.check.CheckResult;
 import io.embeddedcluster.fault.FaultKind;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.effect.EffectLog;
 import io.embeddedcluster.internal.engine.Capability;
 import io.embeddedcluster.internal.engine.DurationText;

@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.report;
 
-import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.JournalEntry;
 import io.embeddedcluster.history.Operation;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.journal.Details;
 import io.embeddedcluster.internal.journal.RateCounter.Rate;
 import io.embeddedcluster.internal.report.PageFacts.Lane;

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.kafka.config;
 
-import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.ConfigDefinition;
 import io.embeddedcluster.internal.config.ConfigReader;
 import io.embeddedcluster.internal.config.ConfigValues;
 import io.embeddedcluster.internal.config.InvalidConfigException;
+import io.embeddedcluster.internal.config.Limit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

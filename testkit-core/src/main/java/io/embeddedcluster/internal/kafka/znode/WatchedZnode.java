@@ -1,11 +1,11 @@
 package io.embeddedcluster.internal.kafka.znode;
 
-import io.embeddedcluster.internal.config.Limit;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.model.ApiError;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore.record;
 
-import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.catalog.Place;
 import io.embeddedcluster.internal.catalog.WorkKind;
+import io.embeddedcluster.internal.config.Limit;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;

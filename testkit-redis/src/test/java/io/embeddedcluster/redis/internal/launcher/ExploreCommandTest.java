@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands {@code explore} and {@code merge}, with a test that runs in another process. */
 @Timeout(300)
 @Tag("explores")
-@Tag("slow")
+@Tag("comparison")
 class ExploreCommandTest {
 
     /** The runs of a find count against the time of a command. With this time, only the plan ends an exploration. */
