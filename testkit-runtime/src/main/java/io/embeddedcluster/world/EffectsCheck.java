@@ -9,7 +9,7 @@ import java.util.function.Function;
  * the present state, and does not wait for the application. A message that was sent again for lack of a confirmation needs no second effect. Equal causes
  * that one client has sent separately need one effect each. If a fault came between them, the result can be unknown.
  *
- * <p>A check of topics covers all their records, also those of earlier tests. The other checks cover what has happened since the world began.
+ * <p>A check of topics covers all their records, except those that an earlier test has handled. The other checks cover what has happened since the world began.
  *
  * <p>Each check throws a {@link io.embeddedcluster.check.CheckFailedError} that names the effect and the reason. It throws a {@link
  * ClusterStateException} if the result is unknown, or if it has nothing to compare: no cause, or no two effects with an order. It throws an {@link IllegalArgumentException} unless exactly one cluster has all the topics or
