@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.config.SimilarNames;
 import io.embeddedcluster.internal.engine.BuilderWithDefaults;
@@ -37,13 +38,16 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
     /** The default of Redis. */
     private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
 
-    /** The largest number of masters. */
+    /** The largest number of masters. With more, the builder throws an {@link IllegalArgumentException}. */
+    @Limit("Redis")
     public static final int MAX_MASTERS = 16;
 
-    /** The largest number of replicas of one master. */
+    /** The largest number of replicas of one master. With more, the builder throws an {@link IllegalArgumentException}. */
+    @Limit("Redis")
     public static final int MAX_REPLICAS = 5;
 
-    /** The largest number of sentinels. */
+    /** The largest number of sentinels. With more, the builder throws an {@link IllegalArgumentException}. */
+    @Limit("Redis")
     public static final int MAX_SENTINELS = 9;
 
     /** The configs that follow from the number of servers. */

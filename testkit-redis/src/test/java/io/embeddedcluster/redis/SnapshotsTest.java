@@ -129,4 +129,35 @@ class SnapshotsTest {
             assertThat(redis.journal().entries().toString()).doesNotContain("effect-refused");
         }
     }
+
+    @Test
+    void snapshotOfManyPiecesReachesTheDiskAndAReplica() {
+        try (RedisCluster redis =
+                RedisCluster.builder().singleServer().replicasPerMaster(1).start()) {
+            try (Jedis client = RawConnections.jedis(redis.node(1))) {
+                client.eval(
+                        "for i = 1, 300 do local v = ARGV[1] .. i redis.call('rpush', 'list', v) redis.call('sadd', 'set', v) redis.call('hset', 'hash', v, i) end",
+                        0,
+                        "x".repeat(1_000));
+                client.set("long", "x".repeat(500_000));
+                client.save();
+            }
+            redis.node(2).kill();
+            redis.node(1).kill();
+            redis.node(1).start();
+            redis.node(2).start();
+            redis.await().isFullyReplicated();
+
+            try (Jedis replica = RawConnections.jedis(redis.node(2))) {
+                redis.await()
+                        .until(
+                                "the replica has loaded the data",
+                                () -> replica.info().contains("\nloading:0"));
+                assertThat(replica.lindex("list", 299)).endsWith("x300");
+                assertThat(replica.scard("set")).isEqualTo(300);
+                assertThat(replica.hget("hash", "x".repeat(1_000) + 300)).isEqualTo("300");
+                assertThat(replica.strlen("long")).isEqualTo(500_000);
+            }
+        }
+    }
 }

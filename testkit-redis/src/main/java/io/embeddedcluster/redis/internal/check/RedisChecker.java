@@ -125,7 +125,7 @@ public final class RedisChecker {
                 ledger.writes().stream().mapToLong(NodeWrites::forgottenCount).sum();
         if (forgotten > 0) {
             remarks.add(forgotten + " older writes were not checked, because the check remembers the last "
-                    + NodeWrites.CAPACITY + " writes of a server");
+                    + NodeWrites.CAPACITY + " writes of a server, or fewer if their keys are long");
         }
     }
 

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.check;
 
 import io.embeddedcluster.check.Anomaly;
 import io.embeddedcluster.history.Finding;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.history.CauseSearch;
 import io.embeddedcluster.internal.history.Excerpt;
 import io.embeddedcluster.internal.host.NodeName;
@@ -24,7 +25,10 @@ import java.util.stream.Stream;
  */
 public final class RedisFindings {
 
+    /** How many lost writes the history shows, and how many other anomalies. It leaves out the others. */
+    @Limit("Redis")
     private static final int MAX_OF_A_KIND = 100;
+
     private static final long MICROS_PER_MILLI = 1_000;
     private static final Set<String> CAUSES = Set.of(
             "became-master",

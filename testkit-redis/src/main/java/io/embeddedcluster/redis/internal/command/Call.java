@@ -26,7 +26,7 @@ public final class Call {
     private final ClientState client;
     private final Keyspace keys;
     private @Nullable List<List<Bytes>> effects;
-    private final List<Event> events = new ArrayList<>();
+    private List<Event> events = List.of();
     private @Nullable Wait wait;
     private @Nullable Supplier<Reply> rest;
     private @Nullable Consumer<Consumer<Reply>> later;
@@ -196,6 +196,7 @@ public final class Call {
 
     /** Publishes an event after those that the command causes by its changes of keys. */
     public void addEvent(Bytes key, String name) {
+        events = events.isEmpty() ? new ArrayList<>() : events;
         events.add(new Event(key, name));
     }
 

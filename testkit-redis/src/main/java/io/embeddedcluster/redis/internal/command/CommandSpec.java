@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.command;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -15,11 +16,32 @@ import java.util.Set;
  * @param firstKey the index of the first key; 0 if the command has no key at a fixed place
  * @param lastKey the index of the last key; if negative, counted from the end
  * @param keyStep the distance from one key to the next
+ * @param isWrite whether it has the flag {@code write}. The server needs this flag and the next two for each request
+ * @param isReadOnly whether it has the flag {@code readonly}
+ * @param needsMemory whether it has the flag {@code denyoom}, so that a server with a full memory refuses it
  */
-public record CommandSpec(String name, int arity, Set<String> flags, int firstKey, int lastKey, int keyStep) {
+public record CommandSpec(
+        String name,
+        int arity,
+        Set<String> flags,
+        int firstKey,
+        int lastKey,
+        int keyStep,
+        boolean isWrite,
+        boolean isReadOnly,
+        boolean needsMemory) {
 
-    public CommandSpec {
-        flags = Set.copyOf(flags);
+    public CommandSpec(String name, int arity, Set<String> flags, int firstKey, int lastKey, int keyStep) {
+        this(
+                name,
+                arity,
+                Set.copyOf(flags),
+                firstKey,
+                lastKey,
+                keyStep,
+                flags.contains("write"),
+                flags.contains("readonly"),
+                flags.contains("denyoom"));
     }
 
     /** {@return a command that changes the value of one key, its first argument} */
@@ -47,11 +69,6 @@ public record CommandSpec(String name, int arity, Set<String> flags, int firstKe
         return new CommandSpec(name, arity, flags, first, last, step);
     }
 
-    /** {@return whether it can change data} */
-    public boolean isWrite() {
-        return flags.contains("write");
-    }
-
     /** {@return whether a request can have this many arguments, with the name of the command} */
     public boolean accepts(int count) {
         return arity >= 0 ? count == arity : count >= -arity;
@@ -59,6 +76,9 @@ public record CommandSpec(String name, int arity, Set<String> flags, int firstKe
 
     /** {@return the keys of a request at the fixed places} */
     public List<Bytes> keys(List<Bytes> request) {
+        if (firstKey > 0 && firstKey == lastKey && firstKey < request.size()) {
+            return List.of(request.get(firstKey));
+        }
         List<Bytes> keys = new ArrayList<>();
         if (firstKey > 0) {
             int last = lastKey < 0 ? request.size() + lastKey : lastKey;
@@ -66,12 +86,12 @@ public record CommandSpec(String name, int arity, Set<String> flags, int firstKe
                 keys.add(request.get(i));
             }
         }
-        return keys;
+        return Collections.unmodifiableList(keys);
     }
 
     /** {@return the keys of a request that also says how many keys follow the argument at this index} */
     public List<Bytes> keys(List<Bytes> request, int countIndex) {
-        List<Bytes> keys = keys(request);
+        List<Bytes> keys = new ArrayList<>(keys(request));
         List<Bytes> others = request.subList(Math.min(countIndex, request.size()), request.size());
         long count = others.isEmpty() ? 0 : Numbers.whole(others.get(0)).orElse(0);
         if (count > 0 && count < others.size()) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** All commands of a server, by name. */
 public final class CommandTable {
@@ -29,6 +30,11 @@ public final class CommandTable {
 
     /** The commands without subcommands that requests have named, as the requests spell them. */
     private final Map<Bytes, Entry> bySpelling = new LinkedHashMap<>();
+
+    /** The server asks several times for the command of one request. */
+    private Bytes lastSpelling = Bytes.EMPTY;
+
+    private @Nullable Entry lastEntry;
 
     /** Adds a command whose keys are at fixed places. A subcommand has the name of its command before its own, as in {@code xgroup|create}. */
     public void add(CommandSpec spec, Command command) {
@@ -148,11 +154,21 @@ public final class CommandTable {
     }
 
     /** {@return the command or subcommand that a request names} */
+    @SuppressWarnings("ReferenceEquality") // the table has one entry for each command
     public Optional<Entry> search(List<Bytes> request) {
-        Entry known = bySpelling.get(request.get(0));
-        if (known != null) {
-            return Optional.of(known);
+        Bytes spelling = request.get(0);
+        Entry known = spelling.equals(lastSpelling) ? lastEntry : bySpelling.get(spelling);
+        if (known == null) {
+            return searchByName(request);
         }
+        if (known != lastEntry) {
+            lastSpelling = spelling;
+            lastEntry = known;
+        }
+        return Optional.of(known);
+    }
+
+    private Optional<Entry> searchByName(List<Bytes> request) {
         String name = request.get(0).text();
         if (name.indexOf('|') >= 0) {
             return Optional.empty();

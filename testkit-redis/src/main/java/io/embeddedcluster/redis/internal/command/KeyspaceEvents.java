@@ -13,21 +13,21 @@ public final class KeyspaceEvents {
 
     static final String SETTING = "notify-keyspace-events";
 
-    private final Settings settings;
+    private final Settings.Current wantedEvents;
     private final List<Keyspace> databases;
     private final Subscriptions subscriptions;
     private final Set<Change> changes = new LinkedHashSet<>();
 
     /** Makes the events of one server. */
     public KeyspaceEvents(Settings settings, List<Keyspace> databases, Subscriptions subscriptions) {
-        this.settings = settings;
+        this.wantedEvents = settings.current(SETTING);
         this.databases = databases;
         this.subscriptions = subscriptions;
     }
 
     /** The present command has changed a key. */
     public void changed(int database, Bytes key) {
-        if (!settings.text(SETTING).isEmpty()) {
+        if (!wantedEvents.text().isEmpty()) {
             changes.add(new Change(database, key));
         }
     }
@@ -60,7 +60,7 @@ public final class KeyspaceEvents {
 
     /** Publishes one event at once, such as {@code expired}. */
     public void publish(int database, Bytes key, String event) {
-        String wanted = settings.text(SETTING);
+        String wanted = wantedEvents.text();
         if (wanted.isEmpty()) {
             return;
         }

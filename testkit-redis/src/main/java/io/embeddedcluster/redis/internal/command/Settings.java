@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.command;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.WrongInputException;
 import io.embeddedcluster.redis.internal.command.Parameter.Kind;
 import io.embeddedcluster.redis.internal.data.Packing;
@@ -13,17 +14,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** The configuration of one server. A server knows only parameters that have an effect, and parameters that only tune the process of Redis. */
 public final class Settings {
 
+    /** The largest value of the config {@code databases}. With a larger value, the servers do not start. */
+    @Limit("Redis")
     private static final int MOST_DATABASES = 1_024;
 
     private final Map<String, Parameter> parameters = new TreeMap<>();
-    private final Map<String, String> values = new LinkedHashMap<>();
-
-    /** The numbers that were read since the last change. */
-    private final Map<String, Long> numbers = new LinkedHashMap<>();
+    private final Map<String, Current> values = new LinkedHashMap<>();
 
     private final List<Runnable> listeners = new ArrayList<>();
     private final RenamedCommands renamedCommands;
@@ -179,7 +180,7 @@ public final class Settings {
 
     private void add(String name, String value, Kind kind) {
         parameters.put(name, new Parameter(name, kind));
-        values.put(name, value);
+        values.put(name, new Current(value));
     }
 
     /** {@return the parameter with this name, which can be its older name} */
@@ -196,8 +197,9 @@ public final class Settings {
 
     /** Changes a parameter. The caller has checked the value. */
     public void set(Parameter parameter, String value) {
-        values.put(parameter.name(), parameter.normal(value, text(parameter.name())));
-        numbers.clear();
+        Current current = current(parameter.name());
+        current.text = parameter.normal(value, current.text);
+        current.number = null;
     }
 
     public void tellListeners() {
@@ -211,7 +213,12 @@ public final class Settings {
 
     /** {@return the value of a parameter} */
     public String text(String name) {
-        String value = values.get(name);
+        return current(name).text;
+    }
+
+    /** {@return the value of a parameter, also after each change} It spares the look-up by name if each request needs the value. */
+    public Current current(String name) {
+        Current value = values.get(name);
         if (value == null) {
             throw new IllegalArgumentException("no parameter " + name);
         }
@@ -220,12 +227,7 @@ public final class Settings {
 
     /** {@return the value of a parameter that is a number} */
     public long number(String name) {
-        Long number = numbers.get(name);
-        if (number == null) {
-            number = Long.valueOf(text(name));
-            numbers.put(name, number);
-        }
-        return number;
+        return current(name).number();
     }
 
     /** {@return up to which size the server packs values} */
@@ -246,5 +248,28 @@ public final class Settings {
     /** {@return whether a parameter is {@code yes}} */
     public boolean isOn(String name) {
         return text(name).equals("yes");
+    }
+
+    /** The present value of one parameter. */
+    public static final class Current {
+
+        private String text;
+        private @Nullable Long number;
+
+        private Current(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+
+        /** {@return the value of a parameter that is a number} */
+        public long number() {
+            if (number == null) {
+                number = Long.valueOf(text);
+            }
+            return number;
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.embeddedcluster.redis.internal.data;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -11,20 +11,32 @@ import java.util.random.RandomGenerator;
  */
 public final class HashOrder {
 
+    /** The order of a table that no client has scanned. */
+    static final HashOrder FIXED = new HashOrder(0x9e3779b97f4a7c15L);
+
     private final long multiplier;
 
     public HashOrder(RandomGenerator random) {
-        multiplier = random.nextLong() | 1;
+        this(random.nextLong() | 1);
+    }
+
+    private HashOrder(long multiplier) {
+        this.multiplier = multiplier;
     }
 
     /** {@return the elements in this order} */
     public List<Bytes> of(List<Bytes> elements) {
-        return elements.stream().sorted(Comparator.comparingLong(this::rank)).toList();
+        long[] places = new long[elements.size()];
+        Arrays.setAll(places, index -> rank(elements.get(index).spreadHash()) << (Integer.SIZE - 1) | index);
+        Arrays.sort(places);
+        Bytes[] sorted = new Bytes[places.length];
+        Arrays.setAll(sorted, index -> elements.get((int) places[index] & Integer.MAX_VALUE));
+        return Arrays.asList(sorted);
     }
 
-    /** {@return the place of an element in this order, an unsigned number of 32 bits} */
-    long rank(Bytes element) {
-        long spread = (element.hashCode() + 1L) * multiplier;
+    /** {@return the place of a {@link Bytes#spreadHash} in this order, an unsigned number of 32 bits} */
+    long rank(int hash) {
+        long spread = (hash + 1L) * multiplier;
         return ((spread ^ spread >>> Integer.SIZE) * multiplier) >>> Integer.SIZE;
     }
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.data;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class HashValue implements Value {
 
     private static final int FIELD_OVERHEAD_BYTES = 48;
+    private static final int EMPTY_HEAP_BYTES = 112;
+    private static final int FIELD_HEAP_BYTES = 80;
+    private static final int EXPIRY_HEAP_BYTES = 176;
 
     private final ScannableMap<Field> fields = new ScannableMap<>();
     private final HashOrder order;
@@ -24,6 +28,7 @@ public final class HashValue implements Value {
     private long lastNumber;
     private Packing limits = Packing.USUAL;
     private long contentBytes;
+    private long valueHeapBytes;
     private int longestBytes;
 
     /** When some fields expire, in milliseconds since 1970. */
@@ -61,6 +66,15 @@ public final class HashValue implements Value {
     @Override
     public long memoryBytes() {
         return contentBytes + (long) size() * (isSmall ? 4 : FIELD_OVERHEAD_BYTES);
+    }
+
+    @Override
+    public long heapBytes() {
+        return EMPTY_HEAP_BYTES
+                + fields.heapBytes()
+                + valueHeapBytes
+                + (long) size() * FIELD_HEAP_BYTES
+                + (long) expiries.size() * EXPIRY_HEAP_BYTES;
     }
 
     @Override
@@ -141,6 +155,8 @@ public final class HashValue implements Value {
         fields.put(field, new Field(present == null ? ++lastNumber : present.number, value));
         persist(field);
         contentBytes += value.length() + (present == null ? field.length() : -present.value.length());
+        valueHeapBytes +=
+                HeapCost.ofElement(value.length()) - (present == null ? 0 : HeapCost.ofElement(present.value.length()));
         longestBytes = Math.max(longestBytes, Math.max(field.length(), value.length()));
         pack(limits);
         return present == null;
@@ -149,8 +165,12 @@ public final class HashValue implements Value {
     /** Removes a field, and returns whether it was there. */
     public boolean remove(Bytes field) {
         persist(field);
-        contentBytes -= get(field).map(value -> field.length() + value.length()).orElse(0);
-        return fields.remove(field);
+        Field removed = fields.remove(field);
+        if (removed != null) {
+            contentBytes -= field.length() + removed.value.length();
+            valueHeapBytes -= HeapCost.ofElement(removed.value.length());
+        }
+        return removed != null;
     }
 
     /** {@return all fields, in an order that stays the same until the hash changes} */

@@ -3,12 +3,12 @@ package io.embeddedcluster.redis.internal.data;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public final class Keyspace {
     private static final long NEVER = KeyEntry.NEVER;
 
     /** About what a real server needs for a key beside its name and its value. */
-    private static final long KEY_OVERHEAD_BYTES = 56;
+    static final long KEY_OVERHEAD_BYTES = 56;
 
     /** After so many random keys whose time was over, a replica answers such a key. */
     private static final int MOST_RANDOM_KEYS = 100;
@@ -36,12 +36,10 @@ public final class Keyspace {
     /** Redis limits the time for the samples of one call instead. */
     private static final int MOST_SAMPLES = 500;
 
-    private ScannableMap<KeyEntry> entries = new ScannableMap<>();
-    private ScannableMap<KeyEntry> expiring = new ScannableMap<>();
-    private Set<Bytes> withExpiringFields = new LinkedHashSet<>();
+    private KeyTable table = new KeyTable();
     private final KeyspaceListener listener;
     private Packing packing = Packing.USUAL;
-    private long memoryBytes;
+
     private long expiryCursor;
     private long nowMillis;
     private boolean isReplica;
@@ -84,6 +82,21 @@ public final class Keyspace {
         this.isObeying = isObeying;
     }
 
+    public boolean isObeying() {
+        return isObeying;
+    }
+
+    /**
+     * Must be called before a command allocates much more than its request has.
+     *
+     * @throws CommandException if the heap has no room for so many bytes of new data
+     */
+    public void requireRoom(long bytes) {
+        if (!isObeying) {
+            listener.requireRoom(bytes);
+        }
+    }
+
     /** Sets whether the next commands count as a use of their keys. */
     public void setTouching(boolean isTouching) {
         this.isTouching = isTouching;
@@ -91,7 +104,7 @@ public final class Keyspace {
 
     /** {@return the value of a key} This does not count as a use of the key. */
     public Optional<Value> find(Bytes key) {
-        return Optional.ofNullable(live(key)).map(entry -> entry.value);
+        return Optional.ofNullable(live(key)).map(KeyEntry::value);
     }
 
     /**
@@ -104,13 +117,14 @@ public final class Keyspace {
         if (entry == null) {
             return Optional.empty();
         }
-        if (!type.isInstance(entry.value)) {
+        Value value = entry.value();
+        if (!type.isInstance(value)) {
             throw CommandException.wrongType();
         }
         if (isTouching) {
             entry.use(nowMillis);
         }
-        return Optional.of(type.cast(entry.value));
+        return Optional.of(type.cast(value));
     }
 
     /**
@@ -119,17 +133,19 @@ public final class Keyspace {
      * @throws CommandException if the value has another type
      */
     public <T extends Value> T findOrAdd(Bytes key, Class<T> type, Supplier<T> added) {
-        return find(key, type).orElseGet(() -> {
-            T value = added.get();
-            store(key, new KeyEntry(value, nowMillis));
-            return value;
-        });
+        if (find(key, type).isEmpty()) {
+            store(key, added.get(), NEVER);
+        }
+        return type.cast(Objects.requireNonNull(table.get(key)).valueForChange());
     }
 
     /** Gives a key this value. The key then never expires. */
     public void put(Bytes key, Value value) {
-        store(key, new KeyEntry(value, nowMillis));
-        changed(key);
+        store(key, value, NEVER);
+        if (value.isEmpty()) {
+            table.remove(key);
+        }
+        listener.changed(key);
     }
 
     /** Gives a key this value. The key keeps its expiry. */
@@ -138,19 +154,22 @@ public final class Keyspace {
         if (present == null) {
             put(key, value);
         } else {
-            present.value = value;
-            changed(key);
+            changed(key, present, value);
         }
     }
 
     /** Must be called after a value was changed in place. Deletes the key if the value is empty. */
     public void changed(Bytes key) {
-        KeyEntry entry = entries.get(key);
-        if (entry != null && entry.value.isEmpty()) {
-            drop(key);
-        } else if (entry != null) {
-            measure(key, entry);
+        KeyEntry entry = table.get(key);
+        if (entry == null) {
+            listener.changed(key);
+        } else {
+            changed(key, entry, entry.value());
         }
+    }
+
+    private void changed(Bytes key, KeyEntry entry, Value value) {
+        measure(key, entry, value);
         listener.changed(key);
     }
 
@@ -158,8 +177,9 @@ public final class Keyspace {
     public void move(Bytes key, Keyspace target, Bytes targetKey) {
         KeyEntry entry = live(key);
         if (entry != null) {
+            long expiryMillis = table.expiry(key, entry);
             remove(key);
-            target.add(targetKey, entry.value, entry.expiryMillis);
+            target.add(targetKey, entry.value(), expiryMillis);
         }
     }
 
@@ -167,36 +187,25 @@ public final class Keyspace {
     public void copy(Bytes key, Keyspace target, Bytes targetKey) {
         KeyEntry entry = live(key);
         if (entry != null) {
-            target.add(targetKey, entry.value.copy(), entry.expiryMillis);
+            target.add(targetKey, entry.value().copy(), table.expiry(key, entry));
         }
     }
 
     private void add(Bytes key, Value value, long expiryMillis) {
-        KeyEntry added = new KeyEntry(value, nowMillis);
-        added.expiryMillis = expiryMillis;
-        store(key, added);
+        store(key, value, expiryMillis);
         listener.changed(key);
     }
 
     /** Exchanges all keys with another database. */
     public void swap(Keyspace other) {
-        ScannableMap<KeyEntry> own = entries;
-        entries = other.entries;
-        other.entries = own;
-        ScannableMap<KeyEntry> ownExpiring = expiring;
-        expiring = other.expiring;
-        other.expiring = ownExpiring;
-        Set<Bytes> ownHashes = withExpiringFields;
-        withExpiringFields = other.withExpiringFields;
-        other.withExpiringFields = ownHashes;
-        long ownBytes = memoryBytes;
-        memoryBytes = other.memoryBytes;
-        other.memoryBytes = ownBytes;
-        for (Bytes key : own.keys()) {
+        KeyTable own = table;
+        table = other.table;
+        other.table = own;
+        for (Bytes key : own.entries.keys()) {
             listener.changed(key);
             other.listener.changed(key);
         }
-        for (Bytes key : entries.keys()) {
+        for (Bytes key : table.entries.keys()) {
             listener.changed(key);
             other.listener.changed(key);
         }
@@ -212,33 +221,32 @@ public final class Keyspace {
         if (live(key) == null) {
             return false;
         }
-        drop(key);
+        table.remove(key);
         listener.changed(key);
         return true;
     }
 
     /** Deletes a key because the memory is full. */
     public void evict(Bytes key) {
-        drop(key);
+        table.remove(key);
         listener.evicted(key);
     }
 
     /** Deletes all keys. */
     public void clear() {
-        List<Bytes> keys = entries.keys();
-        entries.clear();
-        expiring.clear();
-        withExpiringFields.clear();
-        memoryBytes = 0;
-        keys.forEach(listener::changed);
+        KeyTable former = table;
+        table = new KeyTable();
+        former.entries.forEach((key, _) -> listener.changed(key));
     }
 
     /** {@return when a key expires, in milliseconds since 1970; empty if it never expires or does not exist} */
     public OptionalLong expiry(Bytes key) {
         KeyEntry entry = live(key);
-        return entry == null || entry.expiryMillis == NEVER
-                ? OptionalLong.empty()
-                : OptionalLong.of(entry.expiryMillis);
+        return entry == null ? OptionalLong.empty() : expiry(key, entry);
+    }
+
+    private OptionalLong expiry(Bytes key, KeyEntry entry) {
+        return entry.hasExpiry ? OptionalLong.of(table.expiry(key, entry)) : OptionalLong.empty();
     }
 
     /** Lets an existing key expire at this time, in milliseconds since 1970. */
@@ -259,8 +267,7 @@ public final class Keyspace {
     private void setExpiry(Bytes key, long millis) {
         KeyEntry entry = live(key);
         if (entry != null) {
-            entry.expiryMillis = millis;
-            store(key, entry);
+            table.setExpiry(key, entry, millis);
             listener.changed(key);
         }
     }
@@ -297,13 +304,34 @@ public final class Keyspace {
     public void setFrequency(Bytes key, long frequency) {
         KeyEntry entry = live(key);
         if (entry != null) {
-            entry.frequency = (double) frequency;
+            entry.frequency = (float) frequency;
         }
     }
 
     /** {@return about how many bytes a real server needs for all keys} */
     public long memoryBytes() {
-        return memoryBytes;
+        return table.memoryBytes();
+    }
+
+    /** {@return about how many bytes of the heap all keys need} */
+    public long heapBytes() {
+        return table.heapBytes();
+    }
+
+    /** {@return about how many bytes of the heap the value of a key needs; 0 if the key is missing} */
+    public long heapBytes(Bytes key) {
+        KeyEntry entry = table.get(key);
+        return entry == null ? 0 : entry.heapBytes();
+    }
+
+    /** {@return the number of keys with an expiry, with those that have expired and are not deleted yet} */
+    public int expiringCount() {
+        return table.expiring.expiries.size();
+    }
+
+    /** {@return how long the keys with an expiry still live on average, in milliseconds} */
+    public long averageLifeMillis() {
+        return Math.max(0, table.expiring.averageMillis() - nowMillis);
     }
 
     /** {@return about how many bytes a real server needs for one key} */
@@ -313,24 +341,51 @@ public final class Keyspace {
 
     /** {@return any key, or any key with an expiry; its time can be over} */
     public Optional<Bytes> sample(RandomGenerator random, boolean needsExpiry) {
-        return (needsExpiry ? expiring : entries).randomKey(random);
+        return (needsExpiry ? table.expiring.expiries : table.entries).randomKey(random);
     }
 
     /** {@return the keys whose time is not over, in no useful order} */
     public List<Bytes> keys() {
-        return entries.keys().stream().filter(key -> live(key) != null).toList();
+        return table.entries.keys().stream().filter(key -> live(key) != null).toList();
+    }
+
+    /**
+     * Returns some keys of one slot whose time is not over.
+     *
+     * @param slots the same function for all calls
+     */
+    public List<Bytes> keysOf(int slot, long most, ToIntFunction<Bytes> slots) {
+        ScannableMap<Boolean> all = table.keysOf(slot, slots);
+        List<Bytes> found = new ArrayList<>();
+        for (int index = all.size() - 1; index >= 0 && found.size() < most; index--) {
+            Bytes key = all.key(index);
+            if (live(key) != null) {
+                found.add(key);
+            }
+        }
+        return found.reversed();
+    }
+
+    /** {@return the number of keys in one slot, with those that have expired and are not deleted yet} */
+    public int sizeOf(int slot, ToIntFunction<Bytes> slots) {
+        return table.keysOf(slot, slots).size();
+    }
+
+    /** Shows each key with its value and its expiry, also if its time is over. The action must not change the database. */
+    public void forEach(KeyAction action) {
+        table.entries.forEach((key, entry) -> action.accept(key, entry.value(), expiry(key, entry)));
     }
 
     /** {@return the next keys of a scan, as in {@link ScannableMap#scan}. The time of some of them can be over} */
     public ScannableMap.Page scan(long cursor, long count, HashOrder order) {
-        return entries.scan(cursor, count, order);
+        return table.entries.scan(cursor, count, order);
     }
 
     /** {@return one of the keys; empty if there is none} */
     public Optional<Bytes> randomKey(RandomGenerator random) {
-        Optional<Bytes> key = entries.randomKey(random);
+        Optional<Bytes> key = table.entries.randomKey(random);
         for (int i = 1; key.isPresent() && live(key.get()) == null && (!isReplica || i < MOST_RANDOM_KEYS); i++) {
-            key = entries.randomKey(random);
+            key = table.entries.randomKey(random);
         }
         return key;
     }
@@ -338,26 +393,26 @@ public final class Keyspace {
     /** {@return the keys that the database does not have; deletes no key whose time is over} */
     public List<Bytes> missing(List<Bytes> keys) {
         List<Bytes> missing = new ArrayList<>(0);
-        for (Bytes key : keys) {
-            if (entries.get(key) == null) {
-                missing.add(key);
+        for (int i = 0; i < keys.size(); i++) {
+            if (table.get(keys.get(i)) == null) {
+                missing.add(keys.get(i));
             }
         }
-        return List.copyOf(missing);
+        return missing.isEmpty() ? List.of() : missing;
     }
 
     /** {@return the number of keys, with those that have expired and are not deleted yet} */
     public int size() {
-        return entries.size();
+        return table.entries.size();
     }
 
     /** Deletes the expired keys of a few samples. So among many keys that live long, an expired key can stay for minutes, as in Redis. */
     public void deleteExpired(HashOrder order) {
-        if (!isReplica && !withExpiringFields.isEmpty()) {
-            List.copyOf(withExpiringFields).forEach(this::live);
+        if (!isReplica && !table.withExpiringFields.isEmpty()) {
+            List.copyOf(table.withExpiringFields).forEach(this::live);
         }
-        for (int sample = 0; sample < MOST_SAMPLES && !isReplica && expiring.size() > 0; sample++) {
-            ScannableMap.Page page = expiring.scan(expiryCursor, SAMPLE_KEYS, order);
+        for (int sample = 0; sample < MOST_SAMPLES && !isReplica && expiringCount() > 0; sample++) {
+            ScannableMap.Page page = table.expiring.expiries.scan(expiryCursor, SAMPLE_KEYS, order);
             expiryCursor = page.cursor();
             long expiredCount =
                     page.keys().stream().filter(key -> live(key) == null).count();
@@ -369,53 +424,41 @@ public final class Keyspace {
         }
     }
 
-    private void store(Bytes key, KeyEntry entry) {
-        KeyEntry former = entries.get(key);
-        entries.put(key, entry);
+    private void store(Bytes key, Value value, long expiryMillis) {
+        value.pack(packing);
+        KeyEntry entry = new KeyEntry(value, nowMillis);
+
+        KeyEntry former = table.put(key, entry, expiryMillis);
         if (former == null) {
             listener.added(key);
-        } else if (former != entry) {
-            memoryBytes -= former.countedBytes;
-            entry.frequency = former.frequencyAt(nowMillis);
+        } else {
+            entry.frequency = (float) former.frequencyAt(nowMillis);
             entry.use(nowMillis);
         }
-        measure(key, entry);
-        if (entry.expiryMillis == NEVER) {
-            expiring.remove(key);
+    }
+
+    /** Deletes the key if the value is empty. */
+    private void measure(Bytes key, KeyEntry entry, Value value) {
+        if (value.isEmpty()) {
+            table.remove(key);
         } else {
-            expiring.put(key, entry);
+            value.pack(packing);
+            table.setValue(key, entry, value);
         }
-    }
-
-    private void measure(Bytes key, KeyEntry entry) {
-        entry.value.pack(packing);
-        memoryBytes -= entry.countedBytes;
-        entry.countedBytes = memoryBytes(key, entry.value);
-        memoryBytes += entry.countedBytes;
-        if (entry.value instanceof HashValue hash && hash.hasExpiries()) {
-            withExpiringFields.add(key);
-        }
-    }
-
-    private void drop(Bytes key) {
-        KeyEntry entry = entries.get(key);
-        memoryBytes -= entry == null ? 0 : entry.countedBytes;
-        withExpiringFields.remove(key);
-        entries.remove(key);
-        expiring.remove(key);
     }
 
     /** {@return the entry of a key whose time is not over} */
     private @Nullable KeyEntry live(Bytes key) {
-        KeyEntry entry = entries.get(key);
+        KeyEntry entry = table.get(key);
         if (entry == null || isObeying) {
             return entry;
         }
-        if (entry.expiryMillis == NEVER || entry.expiryMillis > nowMillis) {
-            return entry.value instanceof HashValue hash ? withoutExpiredFields(key, entry, hash) : entry;
+        if (!entry.hasExpiry || table.expiry(key, entry) > nowMillis) {
+            HashValue hash = entry.hashWithExpiries();
+            return hash == null ? entry : withoutExpiredFields(key, entry, hash);
         }
         if (!isReplica) {
-            drop(key);
+            table.remove(key);
             listener.expired(key);
         }
         return null;
@@ -431,14 +474,19 @@ public final class Keyspace {
         expired.forEach(rest::remove);
         if (isReplica) {
             KeyEntry shown = new KeyEntry(rest, nowMillis);
-            shown.expiryMillis = entry.expiryMillis;
+            shown.hasExpiry = entry.hasExpiry;
             return rest.isEmpty() ? null : shown;
         }
-        measure(key, entry);
-        if (rest.isEmpty()) {
-            drop(key);
-        }
+        measure(key, entry, rest);
         listener.fieldsExpired(key, expired, rest.isEmpty());
-        return entries.get(key);
+        return table.get(key);
+    }
+
+    /** Receives one key of a database. */
+    @FunctionalInterface
+    public interface KeyAction {
+
+        /** Takes a key with its expiry in milliseconds since 1970, which is empty if the key never expires. */
+        void accept(Bytes key, Value value, OptionalLong expiryMillis);
     }
 }

@@ -23,4 +23,7 @@ public interface KeyspaceListener {
 
     /** The key is new. */
     default void added(Bytes key) {}
+
+    /** Throws a {@code CommandException} if the heap has no room for so many bytes of new data. */
+    default void requireRoom(long bytes) {}
 }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.data;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
     private static final int SMALLEST_BLOCK_BYTES = 4 << 10;
     private static final int BLOCK_HEADER_BYTES = 7;
     private static final int ELEMENT_OVERHEAD_BYTES = 2;
+    private static final int EMPTY_HEAP_BYTES = 160;
+    private static final int ELEMENT_HEAP_BYTES = 16;
 
     /** The first elements, in reverse order. */
     private List<Bytes> front = new ArrayList<>();
@@ -22,6 +25,7 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
     private List<Bytes> back = new ArrayList<>();
 
     private long contentBytes;
+    private long elementHeapBytes;
     private boolean isPacked = true;
 
     @Override
@@ -46,6 +50,11 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
     @Override
     public long memoryBytes() {
         return BLOCK_HEADER_BYTES + contentBytes + (long) ELEMENT_OVERHEAD_BYTES * size();
+    }
+
+    @Override
+    public long heapBytes() {
+        return EMPTY_HEAP_BYTES + elementHeapBytes + (long) size() * ELEMENT_HEAP_BYTES;
     }
 
     @Override
@@ -74,7 +83,8 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public Bytes set(int index, Bytes element) {
-        contentBytes += element.length() - get(index).length();
+        count(get(index), -1);
+        count(element, 1);
         return index < front.size()
                 ? front.set(front.size() - 1 - index, element)
                 : back.set(index - front.size(), element);
@@ -82,7 +92,7 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public void add(int index, Bytes element) {
-        contentBytes += element.length();
+        count(element, 1);
         if (index < front.size() || index == 0) {
             front.add(front.size() - index, element);
         } else {
@@ -92,11 +102,16 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
 
     @Override
     public Bytes remove(int index) {
-        contentBytes -= get(index).length();
+        count(get(index), -1);
         if ((index == 0 && front.isEmpty()) || (index == size() - 1 && back.isEmpty())) {
             balance();
         }
         return index < front.size() ? front.remove(front.size() - 1 - index) : back.remove(index - front.size());
+    }
+
+    private void count(Bytes element, long sign) {
+        contentBytes += sign * element.length();
+        elementHeapBytes += sign * HeapCost.ofElement(element.length());
     }
 
     /** Gives both parts half of the elements, so that an element at either end is the last one of its part. */
@@ -164,18 +179,23 @@ public final class ListValue extends AbstractList<Bytes> implements Value {
      * @return how many were removed
      */
     public int remove(Bytes element, long most) {
-        int before = size();
-        long left = most == 0 ? before : Math.abs(Math.max(most, -Long.MAX_VALUE));
-        for (int i = most < 0 ? before - 1 : 0; i >= 0 && i < size() && left > 0; ) {
-            if (get(i).equals(element)) {
-                remove(i);
-                left--;
-                i -= most < 0 ? 1 : 0;
-            } else {
-                i += most < 0 ? -1 : 1;
+        End end = most < 0 ? End.RIGHT : End.LEFT;
+        long wanted = most == 0 ? size() : Math.abs(Math.max(most, -Long.MAX_VALUE));
+        List<Integer> found = positions(element, most < 0 ? -1 : 1, wanted, size());
+        if (found.isEmpty()) {
+            return 0;
+        }
+        // One pass takes the elements up to the last match, so many matches do not shift the list many times.
+        int passed = end == End.LEFT ? found.getLast() + 1 : size() - found.getLast();
+        List<Bytes> kept = new ArrayList<>();
+        for (int i = 0; i < passed; i++) {
+            Bytes next = pop(end);
+            if (!next.equals(element)) {
+                kept.add(next);
             }
         }
-        return before - size();
+        kept.reversed().forEach(each -> push(end, each));
+        return found.size();
     }
 
     /**

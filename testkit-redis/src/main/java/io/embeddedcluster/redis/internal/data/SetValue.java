@@ -11,8 +11,10 @@ import java.util.random.RandomGenerator;
 public final class SetValue implements Value {
 
     private static final int MEMBER_OVERHEAD_BYTES = 32;
+    private static final int EMPTY_HEAP_BYTES = 48;
+    private static final int MEMBER_HEAP_BYTES = 32;
 
-    private final ScannableMap<Bytes> members = new ScannableMap<>();
+    private final ScannableMap<Boolean> members = new ScannableMap<>();
     private final HashOrder order;
     private boolean isSorted = true;
     private boolean isPacked = true;
@@ -59,6 +61,11 @@ public final class SetValue implements Value {
     }
 
     @Override
+    public long heapBytes() {
+        return EMPTY_HEAP_BYTES + members.heapBytes() + (long) size() * MEMBER_HEAP_BYTES;
+    }
+
+    @Override
     public Value copy() {
         SetValue copy = new SetValue(order);
         members.keys().forEach(copy::add);
@@ -86,7 +93,7 @@ public final class SetValue implements Value {
         if (contains(member)) {
             return false;
         }
-        members.put(member, member);
+        members.put(member, true);
         isSorted &= Numbers.whole(member).isPresent();
         contentBytes += member.length();
         longestBytes = Math.max(longestBytes, member.length());
@@ -97,7 +104,7 @@ public final class SetValue implements Value {
     /** Removes a member, and returns whether it was there. */
     public boolean remove(Bytes member) {
         contentBytes -= contains(member) ? member.length() : 0;
-        return members.remove(member);
+        return members.remove(member) != null;
     }
 
     /** {@return all members, in an order that stays the same until the set changes} */

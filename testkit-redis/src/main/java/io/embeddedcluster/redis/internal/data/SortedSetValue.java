@@ -16,6 +16,8 @@ public final class SortedSetValue implements Value, Scores {
     private static final Bytes ZADD = Bytes.of("ZADD");
     private static final int MEMBERS_PER_COMMAND = 64;
     private static final int MEMBER_OVERHEAD_BYTES = 80;
+    private static final int EMPTY_HEAP_BYTES = 64;
+    private static final int MEMBER_HEAP_BYTES = 128;
 
     private final ScannableMap<ScoredMember> members = new ScannableMap<>();
     private RankTree sorted = RankTree.EMPTY;
@@ -51,6 +53,11 @@ public final class SortedSetValue implements Value, Scores {
     }
 
     @Override
+    public long heapBytes() {
+        return EMPTY_HEAP_BYTES + members.heapBytes() + (long) size() * MEMBER_HEAP_BYTES;
+    }
+
+    @Override
     public Value copy() {
         SortedSetValue copy = new SortedSetValue();
         members().forEach(member -> copy.members.put(member.member(), member));
@@ -78,7 +85,7 @@ public final class SortedSetValue implements Value, Scores {
             sorted = sorted.without(present);
         }
         // observed: -0 is stored as 0, but a union that is not stored can have it.
-        ScoredMember added = new ScoredMember(member, score + 0.0);
+        ScoredMember added = new ScoredMember(present == null ? member : present.member(), score + 0.0);
         members.put(member, added);
         sorted = sorted.with(added);
         contentBytes += present == null ? member.length() : 0;

@@ -1,10 +1,10 @@
 package io.embeddedcluster.redis.internal.data;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Any bytes. Many small changes of a long string do not copy the whole string each time. */
 public final class StringValue implements Value {
@@ -17,25 +17,46 @@ public final class StringValue implements Value {
     /** At most so many bytes are free behind a string that grows. */
     private static final int MOST_FREE_BYTES = 1 << 20;
 
-    /** The whole string; null after a change, until a command needs it. */
-    private @Nullable Bytes whole;
-    /** The string after a change, with free bytes behind it. */
-    private byte[] changed = {};
+    private static final int EMPTY_HEAP_BYTES = 24;
+
+    /** The string, with free bytes behind it. */
+    private byte[] content;
 
     private int length;
 
+    /** Whether a {@link Bytes} has the same array, so that a change needs a copy. */
+    private boolean isShared = true;
+
+    private boolean isRaw;
+
     /** Makes a string. */
     public StringValue(Bytes bytes) {
-        whole = bytes;
+        content = bytes.array();
         length = bytes.length();
     }
 
     /** {@return the whole string} */
     public Bytes bytes() {
-        if (whole == null) {
-            whole = Bytes.wrap(Arrays.copyOf(changed, length));
+        if (content.length > length) {
+            content = Arrays.copyOf(content, length);
         }
-        return whole;
+        isShared = true;
+        return Bytes.wrap(content);
+    }
+
+    /** {@return the bytes from one index to another, without the last} */
+    public Bytes slice(int from, int to) {
+        return Bytes.wrap(Arrays.copyOfRange(content, from, to));
+    }
+
+    /** {@return whether a command has changed the string in place} */
+    boolean isRaw() {
+        return isRaw;
+    }
+
+    /** {@return how many bytes of the heap the next change allocates, if it makes the string at least this long} */
+    public long growthBytes(long least) {
+        return isShared || least > content.length ? HeapCost.ofArray(Math.max(least, length)) : 0;
     }
 
     /** {@return the number of bytes} */
@@ -45,28 +66,25 @@ public final class StringValue implements Value {
 
     /** {@return the byte at this index, from 0 to 255; 0 behind the end} */
     public int at(int index) {
-        if (index >= length) {
-            return 0;
-        }
-        return whole == null ? changed[index] & 0xff : whole.at(index);
+        return index < length ? content[index] & 0xff : 0;
     }
 
     /** Replaces the bytes from this index on. If the string is too short, it grows, with zeros before the index. */
     public void put(int index, Bytes part) {
         grow(index + part.length());
-        System.arraycopy(part.toArray(), 0, changed, index, part.length());
+        System.arraycopy(part.array(), 0, content, index, part.length());
     }
 
     /** Makes the string at least this long, with zeros at its end, and ready for a change. */
     private void grow(int least) {
-        if (changed.length == 0) {
-            changed = bytes().toArray();
-        }
-        if (least > changed.length) {
-            changed = Arrays.copyOf(changed, least + Math.min(least, MOST_FREE_BYTES));
+        if (least > content.length) {
+            content = Arrays.copyOf(content, least + Math.min(least, MOST_FREE_BYTES));
+        } else if (isShared) {
+            content = content.clone();
         }
         length = Math.max(length, least);
-        whole = null;
+        isShared = false;
+        isRaw = true;
     }
 
     /**
@@ -89,7 +107,7 @@ public final class StringValue implements Value {
             long place = offset + count - 1 - i;
             int mask = 1 << highestFirst(place);
             int index = (int) (place >> 3);
-            changed[index] = (byte) ((bits >> i & 1) == 0 ? changed[index] & ~mask : changed[index] | mask);
+            content[index] = (byte) ((bits >> i & 1) == 0 ? content[index] & ~mask : content[index] | mask);
         }
     }
 
@@ -113,6 +131,11 @@ public final class StringValue implements Value {
     }
 
     @Override
+    public long heapBytes() {
+        return EMPTY_HEAP_BYTES + HeapCost.ofArray(content.length);
+    }
+
+    @Override
     public Value copy() {
         return new StringValue(bytes());
     }
@@ -124,7 +147,7 @@ public final class StringValue implements Value {
 
     @Override
     public String encoding() {
-        if (changed.length > 0 || length > LONGEST_EMBEDDED) {
+        if (isRaw || length > LONGEST_EMBEDDED) {
             return "raw";
         }
         return Numbers.whole(bytes()).isPresent() ? "int" : "embstr";

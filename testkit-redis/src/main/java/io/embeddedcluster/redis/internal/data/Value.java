@@ -3,7 +3,10 @@ package io.embeddedcluster.redis.internal.data;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.List;
 
-/** The value of a key. Commands change it in place, and then call {@link Keyspace#changed}. */
+/**
+ * The value of a key. Commands change it in place, and then call {@link Keyspace#changed}. To change a string, they must get it from {@link
+ * Keyspace#findOrAdd}.
+ */
 public interface Value {
 
     /** {@return the name of its type, as {@code TYPE} answers it} */
@@ -14,6 +17,9 @@ public interface Value {
 
     /** {@return about how many bytes a real server needs for it} This takes constant time. */
     long memoryBytes();
+
+    /** {@return about how many bytes of the heap it needs, with room for a reply that shows all of it} This takes constant time. */
+    long heapBytes();
 
     /** Sets the limits of the server. A value that is too large for one block of memory stays unpacked. */
     default void pack(Packing limits) {}

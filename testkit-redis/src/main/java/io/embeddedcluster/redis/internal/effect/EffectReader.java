@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.effect;
 
+import io.embeddedcluster.internal.host.DiskFile;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.RequestException;
@@ -8,9 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Reads what an {@link EffectWriter} has written. A group that is not complete has no effect. */
 public final class EffectReader {
+
+    private static final int PIECE_BYTES = 256 << 10;
 
     private final RequestReader requests = new RequestReader();
     private final List<Effect> transaction = new ArrayList<>();
@@ -33,6 +37,35 @@ public final class EffectReader {
     public void add(ByteBuffer bytes) {
         addedBytes += bytes.remaining();
         requests.add(bytes);
+    }
+
+    /**
+     * Reads a file piece by piece, and hands on its complete groups.
+     *
+     * @throws RequestException if the bytes are damaged
+     */
+    public void read(DiskFile file, Consumer<List<Effect>> receiver) throws RequestException {
+        long length = file.length();
+        do {
+            read(file.read(addedBytes, (int) Math.min(PIECE_BYTES, length - addedBytes)), receiver);
+        } while (addedBytes < length);
+    }
+
+    /**
+     * Adds bytes, and hands on the groups that are complete then.
+     *
+     * @throws RequestException if the bytes are damaged
+     */
+    public void read(ByteBuffer bytes, Consumer<List<Effect>> receiver) throws RequestException {
+        add(bytes);
+        for (Optional<List<Effect>> group = next(); group.isPresent(); group = next()) {
+            receiver.accept(group.get());
+        }
+    }
+
+    /** {@return whether the bytes so far end with a complete group} */
+    public boolean isAtEnd() {
+        return position == addedBytes;
     }
 
     /** {@return the number of bytes up to the end of the last complete group} */

@@ -22,6 +22,9 @@ public final class EffectWriter {
 
     /** {@return the bytes of one group. Its reader applies several effects as one transaction} */
     public ByteBuffer write(List<Effect> group) {
+        if (group.size() == 1 && group.getFirst().database() == database) {
+            return command(group.getFirst().command());
+        }
         List<List<Bytes>> commands = new ArrayList<>();
         boolean isTransaction = group.size() > 1;
         if (isTransaction) {
@@ -47,25 +50,35 @@ public final class EffectWriter {
 
     /** {@return the bytes of one command, as a client sends it} */
     public static ByteBuffer command(List<Bytes> command) {
-        return bytesOf(List.of(command));
+        FrameBuffer written = new FrameBuffer(size(command));
+        write(command, written);
+        return written.toBuffer();
     }
 
     /** The backlog keeps the buffer for a long time, so the buffer has no spare room. */
     private static ByteBuffer bytesOf(List<List<Bytes>> commands) {
         int size = 0;
         for (List<Bytes> command : commands) {
-            size += FrameBuffer.headerBytes(command.size());
-            for (Bytes argument : command) {
-                size = Math.addExact(size, FrameBuffer.headerBytes(argument.length()) + argument.length() + 2);
-            }
+            size = Math.addExact(size, size(command));
         }
         FrameBuffer written = new FrameBuffer(size);
-        for (List<Bytes> command : commands) {
-            written.header('*', command.size());
-            for (Bytes argument : command) {
-                written.bulk('$', argument);
-            }
-        }
+        commands.forEach(command -> write(command, written));
         return written.toBuffer();
+    }
+
+    private static int size(List<Bytes> command) {
+        int size = FrameBuffer.headerBytes(command.size());
+        for (int i = 0; i < command.size(); i++) {
+            int length = command.get(i).length();
+            size = Math.addExact(size, FrameBuffer.headerBytes(length) + length + 2);
+        }
+        return size;
+    }
+
+    private static void write(List<Bytes> command, FrameBuffer written) {
+        written.header('*', command.size());
+        for (int i = 0; i < command.size(); i++) {
+            written.bulk('$', command.get(i));
+        }
     }
 }

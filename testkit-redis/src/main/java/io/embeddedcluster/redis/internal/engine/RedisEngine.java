@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.host.RandomStreams;
+import io.embeddedcluster.internal.host.live.spill.MappedFiles;
 import io.embeddedcluster.internal.queue.QueueCheck;
 import io.embeddedcluster.redis.internal.check.LossStory;
 import io.embeddedcluster.redis.internal.check.RedisChecker;
@@ -21,6 +22,7 @@ import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
+import io.embeddedcluster.redis.internal.node.HeapBudget;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.node.ServerRole;
@@ -58,6 +60,8 @@ public final class RedisEngine extends ServersEngine {
     private final List<FrozenTopology> frozenTopologies = new ArrayList<>();
 
     private final WriteLedger ledger = new WriteLedger();
+    private final DiskPolicy disks = new DiskPolicy(DiskSpace.sharing(MappedFiles.OF_JVM), false);
+    private final HeapBudget heap;
     private final LiveServers servers;
     private final RedisChecker checker;
     private final RedisRecording recording;
@@ -70,6 +74,7 @@ public final class RedisEngine extends ServersEngine {
 
     private RedisEngine(LiveNodes live, ServerPlan plan) {
         super(live, plan);
+        this.heap = new HeapBudget(plan.serverCount() / Math.max(1, plan.masterCount()));
         this.recording = new RedisRecording(live.journal()::tick);
         this.servers = new LiveServers(live, slots, this::topology);
         this.checker = new RedisChecker(ledger, servers);
@@ -118,7 +123,7 @@ public final class RedisEngine extends ServersEngine {
         NodeSlot<RedisNode> slot = live.add(
                 nameOf(index),
                 0,
-                new DiskPolicy(DiskSpace.unlimited(), false),
+                disks,
                 host -> new RedisNode(
                         host,
                         new NodeSetup(
@@ -133,6 +138,7 @@ public final class RedisEngine extends ServersEngine {
                                 (address, port) -> find(live, address, port),
                                 reason -> live.slots().get(index).endNow(false, reason),
                                 ledger,
+                                heap,
                                 isCluster()
                                         ? Optional.of(seat(live.seed(), index, starts.incrementAndGet()))
                                         : Optional.empty(),

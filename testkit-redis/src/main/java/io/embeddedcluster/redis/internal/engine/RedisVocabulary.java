@@ -12,7 +12,7 @@ public final class RedisVocabulary implements Vocabulary {
         return Vocabulary.words("""
             aof-truncated became-master became-replica cluster-down cluster-ok effect-refused lost-write
             master-link-down master-timeout operation-unfinished replica-attached snapshot-damaged
-                access-denied client-dropped key-evicted sentinel-event snapshot-failed snapshot-saved
+                access-denied client-dropped heap-full key-evicted sentinel-event snapshot-failed snapshot-saved
             """);
     }
 

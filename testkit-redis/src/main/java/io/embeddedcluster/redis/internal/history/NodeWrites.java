@@ -1,8 +1,12 @@
 package io.embeddedcluster.redis.internal.history;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.NodeName;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The newest acknowledged writes of one node, over all its runs.
@@ -11,15 +15,31 @@ import java.util.List;
  */
 public final class NodeWrites {
 
-    /** How many writes are remembered. A write needs about 150 bytes. */
+    /**
+     * How many acknowledged writes of one server the check compares with the data. The servers forget older writes, and also if the written keys fill an
+     * eighth of the heap. The result of the check then says so.
+     */
+    @Limit("Redis")
     public static final int CAPACITY = 100_000;
 
-    private final NodeName node;
-    private final ArrayDeque<AcknowledgedWrite> newest = new ArrayDeque<>();
-    private long forgottenCount;
+    private static final long SHARED_BYTES = HeapShare.limit(Integer.MAX_VALUE);
 
-    NodeWrites(NodeName node) {
+    private final NodeName node;
+
+    /** The number of nodes that have acknowledged a write. They divide the bytes evenly. */
+    private final AtomicInteger writerCount;
+
+    private final ArrayDeque<WriteBlock> blocks = new ArrayDeque<>();
+    private long count;
+
+    /** The number of writes before the first block. */
+    private long droppedCount;
+
+    private long fullBlockBytes;
+
+    NodeWrites(NodeName node, AtomicInteger writerCount) {
         this.node = node;
+        this.writerCount = writerCount;
     }
 
     /** {@return the name of the node} */
@@ -29,30 +49,52 @@ public final class NodeWrites {
 
     /** Adds a write whose reply has left the server. */
     public synchronized void add(AcknowledgedWrite write) {
-        if (newest.size() == CAPACITY) {
-            newest.remove();
-            forgottenCount++;
+        if (blocks.isEmpty()) {
+            writerCount.incrementAndGet();
+            blocks.add(new WriteBlock());
+        } else if (blocks.getLast().isFull()) {
+            fullBlockBytes += blocks.getLast().lengthBytes();
+            blocks.add(new WriteBlock());
+            dropOldBlocks();
         }
-        newest.add(write);
+        blocks.getLast().add(write);
+        count++;
+    }
+
+    private void dropOldBlocks() {
+        while (count - droppedCount - blocks.getFirst().count() >= CAPACITY
+                || fullBlockBytes > SHARED_BYTES / writerCount.get()) {
+            WriteBlock dropped = blocks.removeFirst();
+            droppedCount += dropped.count();
+            fullBlockBytes -= dropped.lengthBytes();
+        }
     }
 
     /** {@return the remembered writes, oldest first} */
     public synchronized List<AcknowledgedWrite> newest() {
-        return List.copyOf(newest);
+        return after(0);
     }
 
     /** {@return how many writes the node has acknowledged} */
     public synchronized long count() {
-        return forgottenCount + newest.size();
+        return count;
     }
 
     /** {@return the remembered writes after an earlier {@link #count}, oldest first} */
-    public synchronized List<AcknowledgedWrite> after(long count) {
-        return newest.stream().skip(Math.max(0, count - forgottenCount)).toList();
+    public synchronized List<AcknowledgedWrite> after(long earlierCount) {
+        List<AcknowledgedWrite> writes = new ArrayList<>();
+        long skipped = Math.max(earlierCount, forgottenCount()) - droppedCount;
+        for (WriteBlock block : blocks) {
+            if (skipped < block.count()) {
+                writes.addAll(block.writes().subList((int) Math.max(0, skipped), block.count()));
+            }
+            skipped -= block.count();
+        }
+        return writes;
     }
 
     /** {@return how many older writes are no longer remembered} */
     public synchronized long forgottenCount() {
-        return forgottenCount;
+        return Math.max(droppedCount, count - CAPACITY);
     }
 }

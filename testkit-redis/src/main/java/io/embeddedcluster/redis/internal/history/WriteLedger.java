@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.history;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Remembers what the servers of a cluster have promised, also those that have ended: acknowledged writes, confirmations by replicas, elections, and
@@ -20,10 +22,13 @@ import java.util.TreeMap;
  */
 public final class WriteLedger {
 
+    /** How many evicted keys the history shows. It forgets older evictions. */
+    @Limit("Redis")
     private static final int MOST_EVICTIONS = 100;
 
     private final Map<String, Branch> branches = new TreeMap<>();
     private final Map<NodeName, NodeWrites> writes = new TreeMap<>();
+    private final AtomicInteger writerCount = new AtomicInteger();
     private final Map<String, Long> confirmedOffsets = new TreeMap<>();
     private final List<Election> elections = new ArrayList<>();
     private final List<Release> releases = new ArrayList<>();
@@ -66,7 +71,7 @@ public final class WriteLedger {
 
     /** {@return the writes that clients of a node have made} */
     public synchronized NodeWrites of(NodeName node) {
-        return writes.computeIfAbsent(node, NodeWrites::new);
+        return writes.computeIfAbsent(node, _ -> new NodeWrites(node, writerCount));
     }
 
     /** {@return the writes of all nodes, sorted by the names of the nodes} */

@@ -7,7 +7,10 @@ import io.embeddedcluster.redis.internal.command.Transaction;
 import io.embeddedcluster.redis.internal.command.session.TransactionCommands;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
+import io.embeddedcluster.redis.internal.wire.RequestReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,18 +58,22 @@ final class Admission {
     Optional<Reply> refusal(ClientState client, List<Bytes> request) {
         Optional<Transaction> transaction = client.transaction();
         try {
+            if (RequestReader.isTooLong(request)) {
+                throw HeapMeter.refusal("The request, with those of other clients,");
+            }
             CommandTable.Entry command = commands.find(request);
             requirePassword(client, command.spec());
             if (transaction.isPresent() && command.spec().flags().contains("no_multi")) {
                 throw new CommandException("ERR Command not allowed inside a transaction");
             }
             server.users.require(client, command, request);
-            Optional<String> redirection = cluster.flatMap(gate -> gate.refusal(client, request));
+            Optional<String> redirection =
+                    cluster.isEmpty() ? Optional.empty() : cluster.get().refusal(client, request);
             if (redirection.isPresent()) {
                 refused(client, request);
                 return redirection.map(Reply::error);
             }
-            requireMemory(client, command.spec());
+            requireMemory(client, command.spec(), request);
             requireNoSubscription(client, command.spec());
             server.copies().require(command.spec(), has(CommandSpec::isWrite, client, command.spec()));
             return Optional.empty();
@@ -98,22 +105,27 @@ final class Admission {
 
     /** {@return the reply, if the request belongs to a transaction and runs at its end} */
     Optional<Reply> queue(ClientState client, List<Bytes> request) {
-        return client.transaction()
-                .filter(open ->
-                        TransactionCommands.isQueued(commands.find(request).spec()))
-                .map(open -> {
-                    open.add(request);
-                    return QUEUED;
-                });
+        if (client.transaction().isEmpty()
+                || !TransactionCommands.isQueued(commands.find(request).spec())) {
+            return Optional.empty();
+        }
+        client.transaction().get().add(request);
+        return Optional.of(QUEUED);
     }
 
     /** Any command needs memory while it waits in a transaction. */
-    private void requireMemory(ClientState client, CommandSpec command) {
+    private void requireMemory(ClientState client, CommandSpec command, List<Bytes> request) {
         server.makeRoom();
         client.connection().ifPresent(ClientState.Connection::sendHeldMessages); // about evicted keys
-        if (has(spec -> spec.flags().contains("denyoom"), client, command)
-                || (client.transaction().isPresent() && TransactionCommands.isQueued(command))) {
+        Transaction transaction = client.transaction().orElse(null);
+        if (transaction != null && TransactionCommands.isQueued(command)) {
             server.memory.requireRoom();
+            HeapMeter.require("The transaction", transaction.heapBytes() + HeapCost.of(request));
+        } else if (has(CommandSpec::needsMemory, client, command)) {
+            server.memory.requireRoom();
+            if (transaction != null && !transaction.isSpoiled()) {
+                server.heap.requireRoomFor(transaction);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.embeddedcluster.redis.internal.recording.ConnectionRecorder;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSeat;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
 import io.embeddedcluster.redis.internal.wire.RequestException;
@@ -35,11 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientConnection implements StreamHandler, ClientState.Connection {
 
-    /** A client can send a whole pipeline before it reads a reply. So the server always reads, and ends the connection beyond this limit. */
-    private static final long MOST_WAITING_BYTES = HeapShare.limit(1 << 30);
-
     /** If this many bytes of replies wait for a client, the server serves its next request only when the client has read them. */
-    private static final int MOST_UNREAD_BYTES = 64 << 20;
+    private static final int MOST_UNREAD_BYTES = HeapShare.limit(64 << 20);
 
     /** The replies to a pipeline leave together, in pieces of about this size. */
     private static final int PIECE_BYTES = 16 << 10;
@@ -56,7 +54,10 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     private final ClientState client;
     private final FrozenTopology frozenTopology;
     private final RedisRecording recording;
-    private final RequestReader requests = new RequestReader();
+    private final RequestReader requests = new RequestReader(this::roomBytes);
+
+    /** The bytes of requests and replies with which this client counts for the heap. */
+    private long countedBytes;
 
     /** Exists from the first bytes that arrive while the history is on. */
     private @Nullable ConnectionRecorder recorder;
@@ -112,7 +113,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (isDropped) {
             return;
         }
-        if (server.limits.dropsFor(client, output.bytes() + bytes.remaining())) {
+        if (server.limits.dropsFor(client, output.bytes(), bytes.remaining(), roomBytes())) {
             isDropped = true;
             isOver = true;
             output.discard();
@@ -121,6 +122,21 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
             server.statistics.add(Statistics.Counter.TOTAL_NET_OUTPUT_BYTES, bytes.remaining());
             output.add(bytes);
         }
+        countHeap();
+    }
+
+    private void countHeap() {
+        long queuedBytes =
+                client.transaction().isPresent() ? client.transaction().get().heapBytes() : 0;
+        long bytes = isOver ? 0 : requests.heldBytes() + queuedBytes + output.bytes();
+        if (bytes != countedBytes) {
+            server.heap.addClientBytes(bytes - countedBytes);
+            countedBytes = bytes;
+        }
+    }
+
+    private long roomBytes() {
+        return server.heap.roomOfClient(countedBytes);
     }
 
     private @Nullable InstalledRules rules() {
@@ -155,7 +171,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         }
         flush();
         ReplyWriter writer = new ReplyWriter(client.protocolVersion());
-        message.writeTo(writer);
+        writer.write(message);
         outbox.sendMessage(
                 writer.toBuffer(),
                 () -> new EdgeRequest(
@@ -181,8 +197,13 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         if (recording.isOn() && !stream.isInternal()) {
             recorder().received(bytes);
         }
-        if (requests.heldBytes() + bytes.remaining() > MOST_WAITING_BYTES) {
-            close("more than " + MOST_WAITING_BYTES + " bytes of requests wait");
+        // A client can send a whole pipeline before it reads a reply. So the server always reads, up to a limit.
+        if (requests.waitingBytes() > roomBytes()) {
+            if (!isServing) {
+                write(HeapMeter.refusal("The pipeline, with those of other clients,")
+                        .reply());
+            }
+            close("more than " + roomBytes() + " bytes of requests wait");
             return;
         }
         server.statistics.add(Statistics.Counter.TOTAL_NET_INPUT_BYTES, bytes.remaining());
@@ -240,7 +261,10 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         }
         isInLoop = true;
         try {
-            while (!isServing && !isOver && stream.isOpen() && output.bytes() < MOST_UNREAD_BYTES) {
+            while (!isServing
+                    && !isOver
+                    && stream.isOpen()
+                    && (output.bytes() == 0 || output.bytes() < Math.min(MOST_UNREAD_BYTES, roomBytes() / 2))) {
                 requests.setStrange(server.users.needLoginOf(client));
                 Optional<List<Bytes>> request = requests.next();
                 if (request.isEmpty()) {
@@ -260,6 +284,7 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         } finally {
             isInLoop = false;
             flush();
+            countHeap();
         }
     }
 
@@ -282,21 +307,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
         }
         EdgeRequest atEdge = atEdge(request);
         Consumer<Reply> answerAtEdge =
-                reply -> new Step(request, true, () -> answer(reply)).release(withReply(atEdge, reply));
+                reply -> new Step(request, true, () -> answer(reply)).release(EdgeReplies.mark(atEdge, reply));
         new Step(request, false, () -> run(request, answerAtEdge)).admit(atEdge);
-    }
-
-    private static EdgeRequest withReply(EdgeRequest request, Reply reply) {
-        if (reply instanceof Reply.Failure failure
-                && (failure.text().startsWith("NOSCRIPT") || failure.text().startsWith("NOGROUP"))) {
-            return request.unprepared();
-        }
-        return isEmpty(reply) ? request.inVain() : request;
-    }
-
-    private static boolean isEmpty(Reply reply) {
-        return reply instanceof Reply.Null
-                || (reply instanceof Reply.Many many && many.elements().isEmpty());
     }
 
     private void run(List<Bytes> request, Consumer<Reply> answer) {
@@ -319,8 +331,10 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
 
     @Override
     public void sendHeldMessages() {
-        heldMessages.forEach(this::writeMessage);
-        heldMessages.clear();
+        if (!heldMessages.isEmpty()) {
+            heldMessages.forEach(this::writeMessage);
+            heldMessages.clear();
+        }
     }
 
     private EdgeRequest atEdge(List<Bytes> sent) {
@@ -355,14 +369,21 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     }
 
     private void write(Reply reply) {
-        ReplyWriter writer = unsent == null ? new ReplyWriter(client.protocolVersion()) : unsent;
+        ReplyWriter writer = unsent == null ? newWriter() : unsent;
         writer.setVersion(client.protocolVersion());
-        reply.writeTo(writer);
+        writer.write(reply);
         unsent = writer;
         // A fault can end the node at the next request.
         if (!isInLoop || writer.size() >= PIECE_BYTES || rules() != null) {
             flush();
         }
+    }
+
+    /** If more requests wait, their replies follow in the same buffer. */
+    private ReplyWriter newWriter() {
+        long capacityBytes =
+                isInLoop && rules() == null ? Math.min(5L * requests.waitingBytes(), PIECE_BYTES + 512) : 0;
+        return new ReplyWriter(client.protocolVersion(), (int) capacityBytes);
     }
 
     private void flush() {
@@ -390,6 +411,8 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     }
 
     private void forget() {
+        isOver = true;
+        countHeap();
         server.forget(client);
         if (recorder != null) {
             recorder.closed();

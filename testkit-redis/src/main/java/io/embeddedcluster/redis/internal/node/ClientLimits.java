@@ -61,8 +61,14 @@ final class ClientLimits {
         }
     }
 
-    /** {@return whether the server ends a connection because so many bytes wait for the client} */
-    boolean dropsFor(ClientState client, long bytes) {
+    /**
+     * Returns whether the server ends a connection because so many bytes wait for the client.
+     *
+     * @param roomBytes the part of the heap for this client. Only messages exceed it, because the server runs no request of a client that is far behind
+     */
+    boolean dropsFor(ClientState client, long waitingBytes, long addedBytes, long roomBytes) {
+        long bytes = waitingBytes + addedBytes;
+        boolean isListener = server.subscriptions.has(client) || server.monitors.has(client);
         OutputLimit limit =
                 Objects.requireNonNull(outputLimits.get(server.subscriptions.has(client) ? "pubsub" : "normal"));
         if (limit.softBytes() == 0 || bytes < limit.softBytes()) {
@@ -71,7 +77,8 @@ final class ClientLimits {
             slowSinceMillis.putIfAbsent(client, host.clock().millis());
         }
         Long since = slowSinceMillis.get(client);
-        boolean isOver = bytes >= (limit.hardBytes() > 0 ? limit.hardBytes() : Stream.MAX_BACKLOG_BYTES)
+        boolean isOver = (isListener && waitingBytes > roomBytes)
+                || bytes >= (limit.hardBytes() > 0 ? limit.hardBytes() : Stream.MAX_BACKLOG_BYTES)
                 || (since != null && (host.clock().millis() - since) / 1_000 > limit.softSeconds());
         if (isOver) {
             server.statistics.add(Statistics.Counter.CLIENT_OUTPUT_BUFFER_LIMIT_DISCONNECTIONS, 1);

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.CommandTable.Entry;
@@ -8,6 +9,7 @@ import io.embeddedcluster.redis.internal.node.Waiters.Waiter;
 import io.embeddedcluster.redis.internal.slots.Redirection;
 import io.embeddedcluster.redis.internal.slots.Redirection.Access;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +49,11 @@ final class ClusterGate {
         boolean isWrite = commands.find(waiter.call().argumentsFrom(0)).spec().isWrite();
         return redirection.refusalOfWaiting(
                 new Access(waiter.need().keys(), false, isWrite, false, client.isReadOnly()));
+    }
+
+    /** A stream that has moved is not missing. Redis runs a woken command again, so its client gets a redirection. */
+    Optional<Reply> refusalOfWoken(Call call) {
+        return refusal(call.client(), call.argumentsFrom(0)).map(Reply::error);
     }
 
     /** {@code ASKING} holds for one command, or for one transaction. */

@@ -117,10 +117,13 @@ final class ClusterPart implements LocalServer {
     }
 
     @Override
-    public List<Bytes> keys(int slot) {
-        return server.keys().keys().stream()
-                .filter(key -> HashSlot.of(key) == slot)
-                .toList();
+    public List<Bytes> keys(int slot, long most) {
+        return server.keys().keysOf(slot, most, HashSlot::of);
+    }
+
+    @Override
+    public int keyCount(int slot) {
+        return server.keys().sizeOf(slot, HashSlot::of);
     }
 
     @Override
@@ -130,7 +133,7 @@ final class ClusterPart implements LocalServer {
 
     @Override
     public void release(int slot) {
-        List<Bytes> left = keys(slot);
+        List<Bytes> left = keys(slot, Long.MAX_VALUE);
         history.release(slot, left);
         left.forEach(key -> server.repeat().accept(List.of(new Effect(0, List.of(DEL, key)))));
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.host.DiskFile;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
@@ -22,6 +23,7 @@ import io.embeddedcluster.redis.internal.wire.RequestException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -99,9 +101,9 @@ final class DataCopies implements ReplicatedData {
     /** Loads the data of the last run, and begins to follow a master if the configuration names one. */
     void start() {
         file.start(this::load, replication::confirmed);
-        Optional<ByteBuffer> saved =
-                snapshots.read().filter(_ -> !setup.settings().isOn("appendonly"));
-        saved.flatMap(this::loadAll).ifPresent(damage -> {
+        Optional<DiskFile> saved =
+                snapshots.open().filter(_ -> !setup.settings().isOn("appendonly"));
+        saved.flatMap(dump -> loadAll(reader -> reader.read(dump, this::load))).ifPresent(damage -> {
             throw setup.exit().apply("the snapshot is damaged: " + damage);
         });
         snapshots.loaded();
@@ -114,15 +116,11 @@ final class DataCopies implements ReplicatedData {
     }
 
     /** Loads a snapshot, and returns its damage. */
-    private Optional<String> loadAll(ByteBuffer snapshot) {
-        int length = snapshot.remaining();
+    private Optional<String> loadAll(Source snapshot) {
         EffectReader reader = new EffectReader(0);
-        reader.add(snapshot);
         try {
-            for (Optional<List<Effect>> group = reader.next(); group.isPresent(); group = reader.next()) {
-                load(group.get());
-            }
-            return reader.position() < length ? Optional.of("its end is missing") : Optional.empty();
+            snapshot.readWith(reader);
+            return reader.isAtEnd() ? Optional.empty() : Optional.of("its end is missing");
         } catch (RequestException damage) {
             return Optional.of(String.valueOf(damage.getMessage()));
         }
@@ -232,21 +230,23 @@ final class DataCopies implements ReplicatedData {
     }
 
     @Override
-    public ByteBuffer snapshot() {
-        databases.forEach(database -> database.setObeying(true));
-        ByteBuffer snapshot = Snapshot.of(databases, libraries.get(), history.mark());
-        databases.forEach(database -> database.setObeying(false));
-        return snapshot;
+    public void snapshot(Consumer<ByteBuffer> receiver) {
+        Snapshot.write(databases, libraries.get(), history.mark(), receiver);
     }
 
     @Override
-    public void replace(ByteBuffer snapshot) {
+    public void replace(Queue<ByteBuffer> snapshot) {
         file.replaceAll(() -> {
             databases.forEach(Keyspace::clear);
             if (!libraries.get().isEmpty()) {
                 server.accept(List.of(new Effect(0, Call.command("FUNCTION", "FLUSH"))));
             }
-            loadAll(snapshot).ifPresent(damage -> host.journal().record("snapshot-damaged", damage));
+            loadAll(reader -> {
+                        while (!snapshot.isEmpty()) {
+                            reader.read(snapshot.remove(), this::load);
+                        }
+                    })
+                    .ifPresent(damage -> host.journal().record("snapshot-damaged", damage));
         });
         snapshots.saveIfConfigured(() -> {});
         loading.begin();
@@ -283,5 +283,10 @@ final class DataCopies implements ReplicatedData {
         if (isReplica) {
             whenReplica.run();
         }
+    }
+
+    /** The bytes of a snapshot. */
+    private interface Source {
+        void readWith(EffectReader reader) throws RequestException;
     }
 }

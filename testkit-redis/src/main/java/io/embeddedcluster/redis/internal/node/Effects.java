@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.node;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class Effects {
     private boolean hasWritten;
 
     private boolean hasChanged;
+    private long heapBytes;
 
     /** @param receiver receives each group, if it is not empty */
     Effects(Consumer<List<Effect>> receiver) {
@@ -39,11 +41,19 @@ final class Effects {
 
     /** Adds the effects of a command that has ended. */
     void add(int database, Call call) {
-        for (List<Bytes> command : call.effects(hasChanged)) {
+        List<List<Bytes>> commands = call.effects(hasChanged);
+        for (int i = 0; i < commands.size(); i++) {
+            List<Bytes> command = commands.get(i);
             group.add(new Effect(database, command));
+            heapBytes += HeapCost.of(command);
             hasWritten |= !command.get(0).isWord("publish") && !command.get(0).isWord("spublish");
         }
         hasChanged = false;
+    }
+
+    /** {@return about how many bytes of the heap the effects of the commands since the last group need} */
+    long heapBytes() {
+        return heapBytes;
     }
 
     /**
@@ -52,15 +62,24 @@ final class Effects {
      * @return the keys that commands have changed, which can be none for a write to a consumer group; empty if no command has written
      */
     Optional<List<Bytes>> endGroup() {
-        Optional<List<Bytes>> written = hasWritten ? Optional.of(List.copyOf(changedKeys)) : Optional.empty();
+        if (group.isEmpty() && changedKeys.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<List<Bytes>> written = hasWritten ? Optional.of(copyOf(changedKeys)) : Optional.empty();
         changedKeys.clear();
+        heapBytes = 0;
         hasWritten = false;
         hasChanged = false;
         if (!group.isEmpty()) {
-            List<Effect> ended = List.copyOf(group);
+            List<Effect> ended = copyOf(group);
             group.clear();
             receiver.accept(ended);
         }
         return written;
+    }
+
+    /** Most requests have one effect and one key, which need no array. */
+    private static <T> List<T> copyOf(List<T> list) {
+        return list.size() == 1 ? List.of(list.getFirst()) : List.copyOf(list);
     }
 }

@@ -109,15 +109,9 @@ public final class Inspection {
     private void forEachKey(ObjLongConsumer<String> consumer) {
         for (int i = 0; i < databases.size(); i++) {
             Keyspace keys = databases.get(i);
-            keys.setObeying(true);
-            for (Bytes key : keys.keys()) {
-                long expiry = keys.expiry(key).orElse(0);
-                long value = keys.find(key)
-                        .map(found -> digest(found.toCommands(key)))
-                        .orElse(0L);
-                consumer.accept((i == 0 ? "" : "database " + i + ", ") + key.text(), value + expiry * SPREAD);
-            }
-            keys.setObeying(false);
+            String scope = i == 0 ? "" : "database " + i + ", ";
+            keys.forEach((key, value, expiry) ->
+                    consumer.accept(scope + key.text(), digest(value.toCommands(key)) + expiry.orElse(0) * SPREAD));
         }
     }
 

@@ -16,6 +16,7 @@ record KeyChanges(RedisServer server, int database) implements KeyspaceListener 
 
     @Override
     public void changed(Bytes key) {
+        server.heap.count(database);
         server.leases.changed(database, key);
         server.effects.changed(key);
         server.events.changed(database, key);
@@ -56,8 +57,14 @@ record KeyChanges(RedisServer server, int database) implements KeyspaceListener 
         server.effects.endGroup();
     }
 
+    @Override
+    public void requireRoom(long bytes) {
+        server.heap.requireRoom(bytes);
+    }
+
     private void deleted(List<Bytes> command, String event) {
         Bytes key = command.get(1);
+        server.heap.count(database);
         server.effects.deleted(database, command);
         server.events.publish(database, key, event);
         server.tracking.removed(key);

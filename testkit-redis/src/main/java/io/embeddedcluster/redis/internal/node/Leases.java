@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.node;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -15,7 +16,8 @@ final class Leases {
     /** A long absence of a client outlasts keys with this lifetime, such as locks. */
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
-    /** The server forgets who has changed older keys. */
+    /** For how many changed keys a server remembers the client. A fault that lets the locks of an absent client expire misses older keys. */
+    @Limit("Redis")
     private static final int MOST_KEYS = 10_000;
 
     private record Place(int database, Bytes key) {}

@@ -34,6 +34,7 @@ final class MemoryLimit {
 
     private final Host host;
     private final Settings settings;
+    private final Settings.Current maxmemory;
     private final WriteLedger ledger;
     private final List<Keyspace> databases;
     private final RandomGenerator random;
@@ -46,6 +47,7 @@ final class MemoryLimit {
     MemoryLimit(Host host, NodeSetup setup, List<Keyspace> databases) {
         this.host = host;
         this.settings = setup.settings();
+        this.maxmemory = settings.current("maxmemory");
         this.ledger = setup.ledger();
         this.databases = databases;
         this.random = host.random("eviction");
@@ -57,7 +59,7 @@ final class MemoryLimit {
      * @param mayEvict false on a replica, and while the data must not change
      */
     void makeRoom(boolean mayEvict) {
-        long mostBytes = settings.number("maxmemory");
+        long mostBytes = maxmemory.number();
         isFull = false;
         while (mayEvict && mostBytes > 0 && !isFull && usedBytes() > mostBytes) {
             Optional<Candidate> best = sample().stream().max(Comparator.comparingLong(this::suitability));
@@ -117,7 +119,7 @@ final class MemoryLimit {
     /** @throws CommandException if the memory was full when the present request began */
     void requireRoom() {
         if (isFull) {
-            throw new CommandException("OOM command not allowed when used memory > 'maxmemory'.");
+            throw CommandException.outOfMemory();
         }
     }
 
@@ -144,7 +146,7 @@ final class MemoryLimit {
         add.accept("used_memory", usedBytes());
         add.accept("used_memory_rss", usedBytes());
         add.accept("used_memory_peak", peakBytes);
-        add.accept("maxmemory", settings.number("maxmemory"));
+        add.accept("maxmemory", maxmemory.number());
         fields.putAll(Information.fields(
                 "maxmemory_policy",
                 policy(),

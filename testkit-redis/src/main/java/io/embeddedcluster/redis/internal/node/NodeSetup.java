@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param directory finds the other nodes
  * @param exit ends the node, for a reason that a real server would write into its log. Returns the exception that stops the present task
  * @param ledger remembers what all nodes promise to clients
+ * @param heap counts the heap that all nodes use
  * @param seat the place of the node in its cluster; empty for a server without a cluster
  * @param frozenTopology the old replies about the cluster that a fault makes the node give
  * @param recording gets the requests of clients and their replies, while it is on
@@ -30,6 +31,7 @@ public record NodeSetup(
         Directory directory,
         Function<String, ? extends Error> exit,
         WriteLedger ledger,
+        HeapBudget heap,
         Optional<ClusterPlan.Seat> seat,
         FrozenTopology frozenTopology,
         RedisRecording recording,
@@ -45,6 +47,7 @@ public record NodeSetup(
                 directory,
                 exit,
                 ledger,
+                new HeapBudget(1),
                 Optional.empty(),
                 new FrozenTopology(),
                 new RedisRecording(() -> 0),

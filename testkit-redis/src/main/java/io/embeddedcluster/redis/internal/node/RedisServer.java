@@ -64,12 +64,14 @@ final class RedisServer {
     final Monitors monitors = new Monitors();
     final SlowLog slowLog;
     final MemoryLimit memory;
+    final HeapGuard heap;
     final ClientLimits limits;
     final Admission admission;
     final Optional<Sentinel> sentinel;
 
     private final Host host;
-    private final Settings settings;
+
+    private final Settings.Current mostTrackedKeys;
     private final CommandTable commands = new CommandTable();
     private final DataCopies copies;
     private final Optional<ClusterPart> cluster;
@@ -78,13 +80,15 @@ final class RedisServer {
         this.host = host;
         this.order = new HashOrder(host.random("order"));
         this.queues = new QueueRecorder(setup.recording().queues());
-        this.settings = setup.settings();
+        Settings settings = setup.settings();
+        this.mostTrackedKeys = settings.current("tracking-table-max-keys");
         this.users = new Users(host, settings, new ServerConfig(host, setup).load());
         this.slowLog = new SlowLog(settings);
         this.memory = new MemoryLimit(host, setup, databases);
         this.limits = new ClientLimits(host, settings, this);
         this.copies = new DataCopies(host, setup, databases, this::repeat, waiters::refuseAll);
         this.effects = new Effects(copies::add);
+        this.heap = new HeapGuard(host, setup, databases, copies, effects);
         this.tracking = new Tracking(clients, subscriptions, host::execute);
         for (int i = 0; i < settings.number("databases"); i++) {
             databases.add(new Keyspace(new KeyChanges(this, i)));
@@ -114,6 +118,7 @@ final class RedisServer {
 
     void start() {
         host.whenOver(queues::close);
+        host.whenOver(heap::close);
         copies.start();
         cluster.ifPresent(part -> part.member().start());
         host.timers().scheduleLoosely(TICK_INTERVAL, this::tick);
@@ -130,6 +135,7 @@ final class RedisServer {
         copies.file().tick();
         copies.snapshots().tick();
         limits.tick();
+        heap.countAll();
         statistics.tick(host.clock().millis());
         gate().ifPresent(waiters::redirect);
         cluster.ifPresent(ClusterPart::endLostSubscriptions);
@@ -137,7 +143,7 @@ final class RedisServer {
     }
 
     void makeRoom() {
-        tracking.limit(settings.number("tracking-table-max-keys"));
+        tracking.limit(mostTrackedKeys.number());
         memory.makeRoom(!pause.isActive() && !copies.replication().isReplica());
     }
 
@@ -149,8 +155,8 @@ final class RedisServer {
 
     private void setTime() {
         long now = host.clock().wallMillis();
-        for (Keyspace database : databases) {
-            database.setTime(now);
+        if (now != databases.getFirst().nowMillis()) {
+            databases.forEach(database -> database.setTime(now));
         }
     }
 
@@ -173,9 +179,10 @@ final class RedisServer {
      * @param answer receives the reply: at once, or later if the command waits for a value
      */
     void execute(ClientState client, List<Bytes> request, Consumer<Reply> answer) {
-        cluster.ifPresentOrElse(
-                part -> serve(client, request, reply -> part.member().whenSaved(() -> answer.accept(reply))),
-                () -> serve(client, request, answer));
+        serve(
+                client,
+                request,
+                cluster.isEmpty() ? answer : reply -> cluster.get().member().whenSaved(() -> answer.accept(reply)));
     }
 
     private void serve(ClientState client, List<Bytes> request, Consumer<Reply> answer) {
@@ -189,7 +196,7 @@ final class RedisServer {
             pause.add(client, () -> serve(client, request, answer));
             return;
         }
-        Optional<Reply> early = refusal.or(() -> admission.queue(client, request));
+        Optional<Reply> early = refusal.isPresent() ? refusal : admission.queue(client, request);
         if (early.isPresent()) {
             tracking.handled(client, request.get(0));
             copies.whenVisible(() -> answer.accept(early.get()));
@@ -236,7 +243,7 @@ final class RedisServer {
         } else if (call.later().isPresent()) {
             call.later().get().accept(late -> copies.whenVisible(() -> answer.accept(late)));
         } else {
-            copies.whenVisible(() -> answer.accept(reply));
+            copies.file().whenVisible(answer, reply);
         }
     }
 
@@ -321,7 +328,7 @@ final class RedisServer {
     }
 
     private void countHits(Entry command, Call call) {
-        if (command.spec().flags().contains("readonly")) {
+        if (command.spec().isReadOnly()) {
             for (Bytes key : command.spec().keys(call.argumentsFrom(0))) {
                 boolean isHit = call.keys().find(key).isPresent();
                 statistics.add(isHit ? Statistics.Counter.KEYSPACE_HITS : Statistics.Counter.KEYSPACE_MISSES, 1);
@@ -339,10 +346,13 @@ final class RedisServer {
             if (cluster.isPresent()) {
                 ClusterPart.require(command.spec().name(), call.argumentsFrom(0));
             }
+            if (!call.keys().isObeying()) {
+                heap.require(command, call);
+            }
             Reply reply = command.command().run(call);
             leaveEffects(database, command, call);
             queues.ran(command, call, reply);
-            return reply;
+            return call.keys().isObeying() ? reply : heap.limited(command, call, reply);
         } catch (CommandException refusal) {
             return refusal.reply();
         }
@@ -373,7 +383,9 @@ final class RedisServer {
         Entry command = commands.find(call.argumentsFrom(0));
         Waiter waiter = new Waiter(call, need, reply -> {
             // The next request of a served client runs after all waiting clients had their turn.
-            Reply sent = reply instanceof Reply.Failure ? redirection(call).orElse(reply) : reply;
+            Reply sent = reply instanceof Reply.Failure
+                    ? gate().flatMap(gate -> gate.refusalOfWoken(call)).orElse(reply)
+                    : reply;
             host.execute(() -> copies.whenVisible(() -> answer.accept(sent)));
             if (!(reply instanceof Reply.Failure)) {
                 leaveEffects(database, command, call);
@@ -390,12 +402,6 @@ final class RedisServer {
                 }
             });
         }
-    }
-
-    /** A stream that has moved is not missing. Redis runs a woken command again, so its client gets a redirection. */
-    private Optional<Reply> redirection(Call call) {
-        return cluster.flatMap(part -> part.gate().refusal(call.client(), call.argumentsFrom(0)))
-                .map(Reply::error);
     }
 
     /** {@return whether the present command of a client waits for a key, for replicas, or for the end of a pause} */

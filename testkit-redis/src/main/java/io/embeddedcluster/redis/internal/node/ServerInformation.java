@@ -9,11 +9,9 @@ import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.data.RandomId;
 import io.embeddedcluster.redis.internal.replication.ReplicationFields;
 import io.embeddedcluster.redis.internal.sentinel.Sentinel;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -129,13 +127,10 @@ record ServerInformation(Host host, Settings settings, RedisServer server, long 
         for (int i = 0; i < databases.size(); i++) {
             Keyspace database = databases.get(i);
             if (database.size() > 0) {
-                long[] times = database.keys().stream()
-                        .map(database::expiry)
-                        .flatMapToLong(OptionalLong::stream)
-                        .map(expiry -> expiry - database.nowMillis())
-                        .toArray();
-                long average = (long) Arrays.stream(times).average().orElse(0);
-                described.put("db" + i, "keys=" + database.size() + ",expires=" + times.length + ",avg_ttl=" + average);
+                described.put(
+                        "db" + i,
+                        "keys=" + database.size() + ",expires=" + database.expiringCount() + ",avg_ttl="
+                                + database.averageLifeMillis());
             }
         }
         return described;

@@ -32,9 +32,8 @@ final class Waiters {
 
     /** A key has changed. Its clients try again in {@link #serve}. */
     void changed(int database, Bytes key) {
-        Place place = new Place(database, key);
-        if (!byKey.isEmpty() && byKey.containsKey(place)) {
-            changed.add(place);
+        if (!byKey.isEmpty() && byKey.containsKey(new Place(database, key))) {
+            changed.add(new Place(database, key));
         }
     }
 

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.host.DiskFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -75,17 +76,17 @@ final class AofFiles {
     /**
      * Writes a base that replaces all files before the last increment.
      *
-     * @param whenWritten receives whether it worked. If not, the older files still count
+     * @param whenWritten receives the length of the base. If it is empty, the disk has failed, and the older files still count
      */
-    void replaceBefore(ByteBuffer data, Consumer<Boolean> whenWritten) {
+    void replaceBefore(Consumer<Consumer<ByteBuffer>> snapshot, Consumer<OptionalLong> whenWritten) {
         int number = lastNumber;
         String unfinished = name(UNFINISHED, number);
         DiskFile base = disk.open(unfinished);
         try {
-            base.append(data);
+            snapshot.accept(base::append);
         } catch (DiskException full) {
             disk.delete(unfinished);
-            whenWritten.accept(false);
+            whenWritten.accept(OptionalLong.empty());
             return;
         }
         base.sync(failure -> {
@@ -93,7 +94,7 @@ final class AofFiles {
                 disk.rename(unfinished, name(BASE, number));
                 disk.list(FOLDER).stream().filter(name -> number(name) < number).forEach(disk::delete);
             }
-            whenWritten.accept(failure == null);
+            whenWritten.accept(failure == null ? OptionalLong.of(base.length()) : OptionalLong.empty());
         });
     }
 

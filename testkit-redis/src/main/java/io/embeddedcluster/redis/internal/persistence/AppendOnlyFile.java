@@ -14,10 +14,8 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +40,8 @@ public final class AppendOnlyFile {
 
     private final Host host;
     private final Settings settings;
-    private final Supplier<ByteBuffer> snapshot;
+    private final Settings.Current policy;
+    private final Consumer<Consumer<ByteBuffer>> snapshot;
     private final Function<String, ? extends Error> exit;
     private final AofFiles files;
     private final EffectWriter writer = new EffectWriter();
@@ -75,13 +74,17 @@ public final class AppendOnlyFile {
     /**
      * Makes the file of one run.
      *
-     * @param snapshot returns all data of the server, as bytes of effects
+     * @param snapshot hands on all data of the server, as pieces of effects
      * @param exit ends the node, because the disk has failed. Returns the exception that stops the present task
      */
     public AppendOnlyFile(
-            Host host, Settings settings, Supplier<ByteBuffer> snapshot, Function<String, ? extends Error> exit) {
+            Host host,
+            Settings settings,
+            Consumer<Consumer<ByteBuffer>> snapshot,
+            Function<String, ? extends Error> exit) {
         this.host = host;
         this.settings = settings;
+        this.policy = settings.current("appendfsync");
         this.snapshot = snapshot;
         this.exit = exit;
         this.files = new AofFiles(host.disk());
@@ -112,17 +115,12 @@ public final class AppendOnlyFile {
     /** The end of the last file can be missing after a crash. The server then cuts the group that is not complete. */
     private void load(DiskFile file, boolean isLast, Consumer<List<Effect>> data) {
         EffectReader reader = new EffectReader(0);
-        reader.add(file.read(0, (int) file.length()));
         try {
-            Optional<List<Effect>> group = reader.next();
-            while (group.isPresent()) {
-                data.accept(group.get());
-                group = reader.next();
-            }
+            reader.read(file, data);
         } catch (RequestException damage) {
             throw exit.apply("Bad file format reading the append only file " + file + ": " + damage.getMessage());
         }
-        if (reader.position() < file.length()) {
+        if (!reader.isAtEnd()) {
             if (!isLast || !settings.isOn("aof-load-truncated")) {
                 throw exit.apply("Unexpected end of file reading the append only file " + file);
             }
@@ -193,8 +191,8 @@ public final class AppendOnlyFile {
         }
     }
 
-    private boolean isPolicy(String policy) {
-        return settings.text("appendfsync").equals(policy);
+    private boolean isPolicy(String name) {
+        return policy.text().equals(name);
     }
 
     private void writeAll() {
@@ -299,12 +297,11 @@ public final class AppendOnlyFile {
         isRewriting = true;
         isIncomplete |= !followsOthers;
         beginIncrement(followsOthers);
-        ByteBuffer data = snapshot.get();
-        files.replaceBefore(data, isDone -> {
+        files.replaceBefore(snapshot, length -> {
             isRewriting = false;
-            if (isDone) {
+            if (length.isPresent()) {
                 isIncomplete = false;
-                bytes = data.remaining();
+                bytes = length.getAsLong();
                 bytesAfterRewrite = bytes;
             }
         });
@@ -315,12 +312,25 @@ public final class AppendOnlyFile {
      * their order.
      */
     public void whenVisible(Runnable action) {
-        if (held.isEmpty() && !isSyncedBeforeReplies() && !isBlocked()) {
+        if (isVisible()) {
             action.run();
             return;
         }
         held.add(new Held(isSyncedBeforeReplies() ? writtenCount : 0, action));
         release();
+    }
+
+    /** As {@link #whenVisible(Runnable)}. Most replies need not wait, and then need no object for the action. */
+    public <T> void whenVisible(Consumer<T> receiver, T reply) {
+        if (isVisible()) {
+            receiver.accept(reply);
+        } else {
+            whenVisible(() -> receiver.accept(reply));
+        }
+    }
+
+    private boolean isVisible() {
+        return held.isEmpty() && !isSyncedBeforeReplies() && !isBlocked();
     }
 
     /** {@return how many groups of effects the server has added} */

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Keeps all data of one moment on the disk. A crash loses all changes since the last snapshot.
@@ -30,7 +29,7 @@ public final class SnapshotFile {
 
     private final Host host;
     private final Settings settings;
-    private final Supplier<ByteBuffer> snapshot;
+    private final Consumer<Consumer<ByteBuffer>> snapshot;
     private final LongSupplier keyCount;
     private long changeCount;
     private long lastSaveSecond;
@@ -42,8 +41,8 @@ public final class SnapshotFile {
     /** The actions that wait for the end of the present snapshot. */
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
 
-    /** @param snapshot returns all data of the server, as bytes of effects */
-    public SnapshotFile(Host host, Settings settings, Supplier<ByteBuffer> snapshot, LongSupplier keyCount) {
+    /** @param snapshot hands on all data of the server, as pieces of effects */
+    public SnapshotFile(Host host, Settings settings, Consumer<Consumer<ByteBuffer>> snapshot, LongSupplier keyCount) {
         this.host = host;
         this.settings = settings;
         this.snapshot = snapshot;
@@ -52,12 +51,9 @@ public final class SnapshotFile {
     }
 
     /** {@return the last snapshot of an earlier run} */
-    public Optional<ByteBuffer> read() {
+    public Optional<DiskFile> open() {
         host.disk().list(UNFINISHED).forEach(host.disk()::delete);
-        return Optional.of(NAME)
-                .filter(host.disk()::exists)
-                .map(host.disk()::open)
-                .map(file -> file.read(0, (int) file.length()));
+        return Optional.of(NAME).filter(host.disk()::exists).map(host.disk()::open);
     }
 
     /** The server has loaded its data, which does not count as a change. */
@@ -107,18 +103,24 @@ public final class SnapshotFile {
         lastTrySecond = second();
         waiting.add(whenEnded);
         host.execute(() -> {
-            ByteBuffer data = snapshot.get();
-            long savedCount = changeCount;
             Duration delay =
                     Duration.of(settings.number("rdb-key-save-delay") * keyCount.getAsLong(), ChronoUnit.MICROS);
-            host.timers().schedule(delay, () -> write(number, data, savedCount));
+            if (delay.isZero()) {
+                // The pieces go straight to the disk, so the heap needs no room for all of them.
+                host.timers().schedule(delay, () -> write(number, snapshot, changeCount));
+            } else {
+                List<ByteBuffer> pieces = new ArrayList<>();
+                snapshot.accept(pieces::add);
+                long savedCount = changeCount;
+                host.timers().schedule(delay, () -> write(number, pieces::forEach, savedCount));
+            }
         });
     }
 
-    private void write(long number, ByteBuffer data, long savedCount) {
+    private void write(long number, Consumer<Consumer<ByteBuffer>> data, long savedCount) {
         DiskFile file = host.disk().open(UNFINISHED + number);
         try {
-            file.append(data);
+            data.accept(file::append);
             file.sync(failure -> written(number, failure == null, savedCount));
         } catch (DiskException full) {
             written(number, false, savedCount);

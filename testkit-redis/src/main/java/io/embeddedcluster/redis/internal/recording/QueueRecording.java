@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.recording;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.queue.QueueLog;
 import io.embeddedcluster.redis.internal.wire.Bytes;
@@ -14,7 +15,8 @@ import java.util.TreeSet;
 /** The lists and streams that clients of any server have used as queues since the history began. Threading: any thread. */
 public final class QueueRecording {
 
-    /** If more moved elements wait, the acknowledgement of the oldest element is not recorded. */
+    /** How many elements that {@code LMOVE} has moved can wait for their acknowledgement. With more, the history misses that of the oldest element. */
+    @Limit("Redis")
     private static final int MOST_MOVED = 100_000;
 
     /** Where a queue is. */

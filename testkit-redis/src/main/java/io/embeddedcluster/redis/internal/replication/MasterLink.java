@@ -11,9 +11,11 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.RequestException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,9 @@ final class MasterLink {
         CONNECTED
     }
 
+    /** A replica confirms at least after so many bytes, because its master limits the bytes without a confirmation. */
+    private static final int CONFIRMED_BYTES = 256 << 10;
+
     private final Host host;
     private final Replication replication;
     private final Directory directory;
@@ -45,6 +50,7 @@ final class MasterLink {
     private State state = State.CONNECT;
     private @Nullable Connection connection;
     private int database;
+    private long confirmedOffset;
     private long lastHeardMillis;
     private long downSinceSecond = -1;
 
@@ -130,6 +136,7 @@ final class MasterLink {
         Connection confirming = connection;
         long offset = replication.offset();
         if (isUp() && confirming != null) {
+            confirmedOffset = offset;
             replication
                     .data()
                     .whenVisible(() -> confirming.send("REPLCONF", "ACK", offset, "FACK", replication.durableOffset()));
@@ -142,6 +149,9 @@ final class MasterLink {
         private final EffectReader reader = new EffectReader(database);
         /** The bytes that have arrived, and belong to no complete group yet. */
         private ByteBuffer received = ByteBuffer.allocate(0);
+
+        /** The pieces of the snapshot that have arrived. */
+        private final Queue<ByteBuffer> snapshot = new ArrayDeque<>(1);
 
         private long readPosition;
         private @Nullable Stream stream;
@@ -166,10 +176,12 @@ final class MasterLink {
         @Override
         public void onBytes(ByteBuffer bytes) {
             lastHeardMillis = host.clock().millis();
-            received = ByteBuffer.allocate(received.remaining() + bytes.remaining())
-                    .put(received)
-                    .put(bytes.duplicate())
-                    .flip();
+            received = received.hasRemaining()
+                    ? ByteBuffer.allocate(received.remaining() + bytes.remaining())
+                            .put(received)
+                            .put(bytes.duplicate())
+                            .flip()
+                    : bytes.duplicate();
             reader.add(bytes);
             try {
                 Optional<List<Effect>> group = reader.next();
@@ -199,6 +211,9 @@ final class MasterLink {
             }
             database = reader.database();
             replication.received(bytes);
+            if (replication.offset() - confirmedOffset > CONFIRMED_BYTES) {
+                confirm();
+            }
         }
 
         private ByteBuffer takeBytes() {
@@ -211,11 +226,17 @@ final class MasterLink {
 
         /** Handles the answer of the master to {@code PSYNC}. */
         private void begin(List<Bytes> answer) {
+            if (answer.get(0).isWord("piece") && answer.size() == 2) {
+                snapshot.add(ByteBuffer.wrap(answer.get(1).array()));
+                send("READ", readPosition);
+                return;
+            }
             if (answer.get(0).isWord("continue")) {
                 replication.continued(answer.get(1).text());
             } else if (answer.get(0).isWord("fullresync")) {
                 long offset = Numbers.whole(answer.get(2)).orElseThrow();
-                replication.replaced(answer.get(1).text(), offset, answer.get(3).toBuffer());
+                snapshot.add(ByteBuffer.wrap(answer.get(3).array()));
+                replication.replaced(answer.get(1).text(), offset, snapshot);
             } else {
                 lost("the master refuses: " + answer.get(0));
                 return;

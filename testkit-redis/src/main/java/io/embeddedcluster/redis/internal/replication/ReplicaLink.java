@@ -1,24 +1,60 @@
 package io.embeddedcluster.redis.internal.replication;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.redis.internal.command.Call;
+import io.embeddedcluster.redis.internal.effect.EffectWriter;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.RequestException;
 import io.embeddedcluster.redis.internal.wire.RequestReader;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /** One replica, as its master sees it. */
 final class ReplicaLink implements StreamHandler {
 
+    /**
+     * The writes that wait for a replica which does not confirm them. The limit is at most an eighth of the heap. Beyond it, the master ends the
+     * connection, and the replica later copies all data again.
+     */
+    @Limit("Redis")
+    private static final int REAL_WAITING_BYTES = 256 << 20;
+
+    private static final int MOST_WAITING_BYTES = HeapShare.limit(REAL_WAITING_BYTES);
+
+    /** The heap for a part of the stream on its way, beside its bytes. */
+    private static final int PART_HEAP_BYTES = 256;
+
+    /** So many bytes of a snapshot can be on their way. The stream would end with a whole large snapshot. */
+    private static final long WINDOW_BYTES = Stream.MAX_BACKLOG_BYTES / 4;
+
     private final Replication replication;
+
     private final Stream stream;
     private final Address announced;
     private final RequestReader reader = new RequestReader();
     /** The offset of the first byte that the replica has not been sent. */
     private long nextOffset;
+
+    /** The pieces of the snapshot that wait, and the stream behind them. */
+    private final Queue<ByteBuffer> unsent = new ArrayDeque<>(1);
+
+    private long snapshotBytes;
+    private long sentBytes;
+
+    /** How many bytes of the snapshot the replica has read. */
+    private long readBytes;
+
+    /** The parts of the stream that the replica has not confirmed: their length, and about how much of the heap they need. */
+    private long unconfirmedBytes;
+
+    private long unconfirmedHeapBytes;
 
     private long confirmedOffset;
     private long durableOffset = -1;
@@ -34,17 +70,51 @@ final class ReplicaLink implements StreamHandler {
     ReplicaLink(Replication replication, Stream stream, Address announced, long nextOffset, boolean isOnline) {
         this.replication = replication;
         this.stream = stream;
+
         this.announced = announced;
         this.nextOffset = nextOffset;
         this.isOnline = isOnline;
         this.confirmedSecond = replication.second();
     }
 
+    /** Sends all data. {@code FULLRESYNC} has the last piece, and each earlier piece is a command of its own. */
+    void sendSnapshot(ReplicatedData data, String id, long offset) {
+        Queue<Bytes> last = new ArrayDeque<>(2);
+        data.snapshot(piece -> {
+            byte[] content = new byte[piece.remaining()];
+            piece.get(content);
+            last.add(Bytes.wrap(content));
+            if (last.size() > 1) {
+                addToSnapshot(Call.command("PIECE", last.remove()));
+            }
+        });
+        addToSnapshot(Call.command("FULLRESYNC", id, offset, last.remove()));
+    }
+
+    private void addToSnapshot(List<Bytes> command) {
+        ByteBuffer bytes = EffectWriter.command(command);
+        snapshotBytes += bytes.remaining();
+        unsent.add(bytes);
+        sendUnsent();
+    }
+
+    private void sendUnsent() {
+        while (!unsent.isEmpty() && (sentBytes >= snapshotBytes || sentBytes - readBytes < WINDOW_BYTES)) {
+            sentBytes += unsent.element().remaining();
+            stream.send(unsent.remove());
+        }
+    }
+
     /** Sends a part of the stream, if the replica does not have it. */
     void send(long offset, ByteBuffer bytes) {
-        if (offset >= nextOffset) {
+        if (unconfirmedHeapBytes > MOST_WAITING_BYTES) {
+            replication.drop(this, unconfirmedBytes);
+        } else if (offset >= nextOffset) {
             nextOffset = offset + bytes.remaining();
-            stream.send(bytes);
+            unconfirmedBytes += bytes.remaining();
+            unconfirmedHeapBytes += bytes.remaining() + PART_HEAP_BYTES;
+            unsent.add(bytes);
+            sendUnsent();
         }
     }
 
@@ -54,7 +124,13 @@ final class ReplicaLink implements StreamHandler {
         try {
             Optional<List<Bytes>> request = reader.next();
             while (request.isPresent()) {
-                confirm(request.get());
+                if (request.get().size() == 2) {
+                    readBytes = Numbers.whole(request.get().get(1)).orElse(readBytes);
+                    confirmedSecond = replication.second();
+                    sendUnsent();
+                } else {
+                    confirm(request.get());
+                }
                 request = reader.next();
             }
         } catch (RequestException damage) {
@@ -66,6 +142,9 @@ final class ReplicaLink implements StreamHandler {
     private void confirm(List<Bytes> request) {
         confirmedOffset =
                 Math.max(confirmedOffset, Numbers.whole(request.get(2)).orElse(0));
+        long leftBytes = Math.clamp(nextOffset - 1 - confirmedOffset, 0, unconfirmedBytes);
+        unconfirmedHeapBytes = (long) ((double) unconfirmedHeapBytes * leftBytes / Math.max(1, unconfirmedBytes));
+        unconfirmedBytes = leftBytes;
         durableOffset = request.size() > 4 ? Numbers.whole(request.get(4)).orElse(-1) : -1;
         confirmedSecond = replication.second();
         isOnline = true;
@@ -78,6 +157,7 @@ final class ReplicaLink implements StreamHandler {
     }
 
     void disconnect() {
+
         stream.close();
         replication.forget(this);
     }

@@ -4,6 +4,8 @@ import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.history.DataHistory;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
 
 /** The data of a server, as replication reads and changes it. */
 public interface ReplicatedData {
@@ -11,11 +13,11 @@ public interface ReplicatedData {
     /** {@return the place of the present data in the history of the cluster} */
     DataHistory history();
 
-    /** {@return all data, as bytes of effects} */
-    ByteBuffer snapshot();
+    /** Hands on all data, as one or more pieces of effects. */
+    void snapshot(Consumer<ByteBuffer> receiver);
 
-    /** Replaces all data by that of another server. */
-    void replace(ByteBuffer snapshot);
+    /** Replaces all data by that of another server, and takes the pieces out of the queue. */
+    void replace(Queue<ByteBuffer> snapshot);
 
     /** Applies effects of the master. */
     void apply(List<Effect> group);

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.host.StreamHandler;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.ClientState;
 import io.embeddedcluster.redis.internal.command.HostNames;
+import io.embeddedcluster.redis.internal.command.OutputLimit;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.effect.Effect;
 import io.embeddedcluster.redis.internal.effect.EffectWriter;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** The part of one server in replication: as a master, as a replica, or as both. Time counts in whole seconds, as in Redis. */
@@ -33,6 +35,8 @@ public final class Replication {
 
     private final Host host;
     private final Settings settings;
+    private final Settings.Current backlogSize;
+    private final Settings.Current leastReplicas;
     private final Directory directory;
     private final ReplicatedData data;
     private final AckWaiters waiters;
@@ -56,6 +60,8 @@ public final class Replication {
     public Replication(Host host, Settings settings, Directory directory, ReplicatedData data) {
         this.host = host;
         this.settings = settings;
+        this.backlogSize = settings.current("repl-backlog-size");
+        this.leastReplicas = settings.current("min-replicas-to-write");
         this.directory = directory;
         this.data = data;
         this.waiters = new AckWaiters(host.timers(), this);
@@ -114,7 +120,7 @@ public final class Replication {
         if (present != null) {
             long start = offset;
             offset += bytes.remaining();
-            present.add(bytes, settings.number("repl-backlog-size"));
+            present.add(bytes, backlogSize.number());
             data.whenVisible(() -> List.copyOf(replicas).forEach(replica -> replica.send(start + 1, bytes)));
         }
     }
@@ -147,19 +153,16 @@ public final class Replication {
             intervals = 0;
         }
         boolean continues = history.includes(wantedId, wantedOffset) && backlog.reachesTo(wantedOffset);
+        ReplicaLink replica = new ReplicaLink(this, stream, address, offset + 1, continues);
         if (continues) {
             stream.send(EffectWriter.command(Call.command("CONTINUE", history.id())));
             stream.send(backlog.from(wantedOffset));
         } else {
             writer.forgetDatabase();
-            ByteBuffer snapshot = data.snapshot();
-            byte[] content = new byte[snapshot.remaining()];
-            snapshot.get(content);
-            stream.send(EffectWriter.command(Call.command("FULLRESYNC", history.id(), offset, Bytes.wrap(content))));
+            replica.sendSnapshot(data, history.id(), offset);
         }
         host.journal()
                 .record("replica-attached", "peer=" + stream.peer() + " offset=" + offset + " partial=" + continues);
-        ReplicaLink replica = new ReplicaLink(this, stream, address, offset + 1, continues);
         replicas.add(replica);
         countGoodReplicas();
         return replica;
@@ -167,6 +170,15 @@ public final class Replication {
 
     String announcedHost() {
         return settings.text(HostNames.OF_REPLICA);
+    }
+
+    /** Ends the link of a replica that does not read. The replica will need all data again. */
+    void drop(ReplicaLink replica, long bytes) {
+        host.journal()
+                .record(
+                        "client-dropped",
+                        "peer=" + replica.peer() + " reason=" + OutputLimit.SETTING + " bytes=" + bytes);
+        replica.disconnect();
     }
 
     void forget(ReplicaLink replica) {
@@ -225,9 +237,7 @@ public final class Replication {
 
     /** {@return whether this master has as many replicas as the configuration demands for writes} */
     public boolean hasEnoughReplicas() {
-        return master != null
-                || settings.number("min-replicas-max-lag") == 0
-                || goodReplicas >= settings.number("min-replicas-to-write");
+        return master != null || goodReplicas >= leastReplicas.number() || settings.number("min-replicas-max-lag") == 0;
     }
 
     /** Asks all replicas to confirm their offsets at once. */
@@ -281,7 +291,7 @@ public final class Replication {
     }
 
     /** The master has sent all its data. */
-    void replaced(String id, long newOffset, ByteBuffer snapshot) {
+    void replaced(String id, long newOffset, Queue<ByteBuffer> snapshot) {
         disconnectReplicas();
         data.replace(snapshot);
         history = History.of(id);

@@ -94,7 +94,7 @@ public final class ClusterAdmin {
         KnownNode myself = around.myself();
         KnownNode owner = requireMaster(to, "Unknown node ");
         boolean wasMine = isMine(slot);
-        boolean hasKeys = !around.server().keys(slot).isEmpty();
+        boolean hasKeys = !around.server().keys(slot, 1).isEmpty();
         if (wasMine && hasKeys && !owner.equals(myself)) {
             throw new CommandException("ERR Can't assign hashslot " + slot
                     + " to a different node while I still hold keys for this hash slot.");

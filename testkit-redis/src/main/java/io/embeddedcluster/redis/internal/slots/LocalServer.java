@@ -13,8 +13,11 @@ public interface LocalServer {
     /** {@return for how long this replica has not heard its master, in milliseconds; very long if it never has since its start} */
     long masterSilenceMillis();
 
-    /** {@return the keys in a slot} */
-    List<Bytes> keys(int slot);
+    /** {@return the keys in a slot, but at most so many} */
+    List<Bytes> keys(int slot, long most);
+
+    /** {@return the number of keys in a slot} */
+    int keyCount(int slot);
 
     /** {@return whether there is any key} */
     boolean hasKeys();

@@ -62,6 +62,20 @@ public final class Bytes implements Comparable<Bytes> {
         return content.clone();
     }
 
+    /** {@return the bytes themselves, for a class that keeps very many values; the caller must not change the array} */
+    public byte[] array() {
+        return content;
+    }
+
+    /** {@return a hash for large tables} With {@link #hashCode}, many binary keys have the same hash. */
+    public int spreadHash() {
+        long hash = content.length;
+        for (byte each : content) {
+            hash = (hash + each) * 0x9e3779b97f4a7c15L;
+        }
+        return (int) (hash >>> Integer.SIZE);
+    }
+
     /** Copies the bytes into an array, from this index of the array on. */
     void copyTo(byte[] target, int index) {
         System.arraycopy(content, 0, target, index, content.length);

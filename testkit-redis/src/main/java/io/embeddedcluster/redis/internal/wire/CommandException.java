@@ -4,6 +4,7 @@ package io.embeddedcluster.redis.internal.wire;
 public final class CommandException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
+    private static final String OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'.";
 
     /** @param error with its code as the first word, as in {@code ERR syntax error} */
     public CommandException(String error) {
@@ -23,6 +24,17 @@ public final class CommandException extends RuntimeException {
     /** {@return the error of a replica that has lost its master, and must not serve old data} */
     public static CommandException masterDown() {
         return new CommandException("MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
+    }
+
+    /** {@return the error of a server whose memory is full} */
+    public static CommandException outOfMemory() {
+        return new CommandException(OUT_OF_MEMORY);
+    }
+
+    /** {@return the same error, with the reason why the heap of the JVM has no room} */
+    public static CommandException outOfHeap(String reason) {
+        return new CommandException(
+                OUT_OF_MEMORY + " " + reason + " in the heap of this JVM (expected: less data, or a larger -Xmx)");
     }
 
     /** {@return the error for arguments in an order or combination that the command does not know} */

@@ -70,7 +70,8 @@ public final class FrameBuffer {
         content[size++] = '\n';
     }
 
-    private void reserve(int count) {
+    /** Makes room for so many more bytes. */
+    void reserve(int count) {
         if (content.length - size < count) {
             content = Arrays.copyOf(content, Math.max(Math.addExact(size, count), size + size / 2));
         }

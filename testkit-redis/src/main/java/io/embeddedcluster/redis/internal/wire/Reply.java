@@ -16,8 +16,25 @@ public sealed interface Reply {
     /** No array, as from a {@code BLPOP} that ends without a value. */
     Reply NULL_ARRAY = new Null('*');
 
+    /** The frame of an element has fewer bytes than this beside its content. */
+    int ELEMENT_BYTES = 16;
+
+    /** No limit refuses a reply of this size. */
+    int SHORT_BYTES = 256;
+
     /** Writes this reply in the version of the writer. */
     void writeTo(ReplyWriter writer);
+
+    /** {@return about how many bytes this reply has on the wire; rather too many than too few} */
+    long sizeBytes();
+
+    private static long sizeOf(List<Reply> replies) {
+        long bytes = 0;
+        for (Reply reply : replies) {
+            bytes += reply.sizeBytes();
+        }
+        return bytes;
+    }
 
     /** {@return the values and the numbers in an array or a map, as texts} */
     static List<String> words(Reply reply) {
@@ -101,6 +118,11 @@ public sealed interface Reply {
     /** A short text without line breaks. */
     record Status(String text) implements Reply {
         @Override
+        public long sizeBytes() {
+            return (long) ELEMENT_BYTES + text.length();
+        }
+
+        @Override
         public void writeTo(ReplyWriter writer) {
             writer.line('+', text);
         }
@@ -108,6 +130,11 @@ public sealed interface Reply {
 
     /** An error. */
     record Failure(String text) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return (long) ELEMENT_BYTES + text.length();
+        }
+
         @Override
         public void writeTo(ReplyWriter writer) {
             // The text can quote the request. A line break in it must not begin another reply.
@@ -118,6 +145,11 @@ public sealed interface Reply {
     /** An integer. */
     record Whole(long number) implements Reply {
         @Override
+        public long sizeBytes() {
+            return ELEMENT_BYTES + Long.BYTES;
+        }
+
+        @Override
         public void writeTo(ReplyWriter writer) {
             writer.line(':', Long.toString(number));
         }
@@ -125,6 +157,11 @@ public sealed interface Reply {
 
     /** Any bytes. */
     record Bulk(Bytes bytes) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return (long) ELEMENT_BYTES + bytes.length();
+        }
+
         @Override
         public void writeTo(ReplyWriter writer) {
             writer.bulk('$', bytes);
@@ -138,6 +175,11 @@ public sealed interface Reply {
      */
     record Null(char type) implements Reply {
         @Override
+        public long sizeBytes() {
+            return ELEMENT_BYTES;
+        }
+
+        @Override
         public void writeTo(ReplyWriter writer) {
             if (writer.isThird()) {
                 writer.line('_', "");
@@ -149,6 +191,11 @@ public sealed interface Reply {
 
     /** A floating-point number; in version 2 its text. */
     record Real(double number) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return 2 * ELEMENT_BYTES;
+        }
+
         @Override
         public void writeTo(ReplyWriter writer) {
             if (writer.isThird()) {
@@ -166,6 +213,11 @@ public sealed interface Reply {
      */
     record Decimal(String text) implements Reply {
         @Override
+        public long sizeBytes() {
+            return (long) ELEMENT_BYTES + text.length();
+        }
+
+        @Override
         public void writeTo(ReplyWriter writer) {
             if (writer.isThird()) {
                 writer.line(',', text);
@@ -177,6 +229,11 @@ public sealed interface Reply {
 
     /** A text for people; in version 2 a value. */
     record Verbatim(String text) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return (long) ELEMENT_BYTES + text.length();
+        }
+
         @Override
         public void writeTo(ReplyWriter writer) {
             if (writer.isThird()) {
@@ -196,6 +253,11 @@ public sealed interface Reply {
      */
     record OnlyThird(char type, String text, Reply second) implements Reply {
         @Override
+        public long sizeBytes() {
+            return (long) ELEMENT_BYTES + text.length();
+        }
+
+        @Override
         public void writeTo(ReplyWriter writer) {
             if (!writer.isThird()) {
                 second.writeTo(writer);
@@ -213,6 +275,10 @@ public sealed interface Reply {
      * @param type in version 3; in version 2 it is always an array
      */
     record Many(char type, List<Reply> elements) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return ELEMENT_BYTES + sizeOf(elements);
+        }
 
         @Override
         public void writeTo(ReplyWriter writer) {
@@ -225,6 +291,11 @@ public sealed interface Reply {
     /** Several replies to one request, as from {@code SUBSCRIBE} of several channels. */
     record Sequence(List<Reply> replies) implements Reply {
         @Override
+        public long sizeBytes() {
+            return ELEMENT_BYTES + sizeOf(replies);
+        }
+
+        @Override
         public void writeTo(ReplyWriter writer) {
             replies.forEach(reply -> reply.writeTo(writer));
         }
@@ -236,6 +307,11 @@ public sealed interface Reply {
      * @param flat each key before its value. Version 3 has a map, and version 2 an array of two elements for each key
      */
     record ByKey(List<Reply> flat) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return ELEMENT_BYTES + sizeOf(flat);
+        }
+
         @Override
         public void writeTo(ReplyWriter writer) {
             if (writer.isThird()) {
@@ -252,6 +328,11 @@ public sealed interface Reply {
      * @param flat each member before its score. Version 3 has an array of two elements for each
      */
     record Pairs(List<Reply> flat) implements Reply {
+        @Override
+        public long sizeBytes() {
+            return ELEMENT_BYTES + sizeOf(flat);
+        }
+
         @Override
         public void writeTo(ReplyWriter writer) {
             if (!writer.isThird()) {

@@ -1,17 +1,25 @@
 package io.embeddedcluster.redis.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Cuts the bytes of a connection into requests. A request is an array of arguments, or a line of text that a person has typed. */
 public final class RequestReader {
 
+    /** The length of a request that is a line of text, as in Redis. Beyond it, the client gets a protocol error, and the connection ends. */
+    @Limit("Redis")
     private static final int MOST_LINE_BYTES = 64 << 10;
+
+    /** The length of one argument, as in Redis. Beyond it, the client gets a protocol error, and the connection ends. */
+    @Limit("Redis")
     private static final long MOST_BULK_BYTES = 512L << 20;
+
     private static final long MOST_ARGUMENTS = Integer.MAX_VALUE;
 
     /** The limits for a client that has not given the password. */
@@ -19,26 +27,74 @@ public final class RequestReader {
 
     private static final long MOST_STRANGE_ARGUMENTS = 10;
 
-    private byte[] waiting = new byte[0];
+    /** Stands for a request whose arguments the reader has skipped. */
+    private static final Bytes TOO_LONG = Bytes.of("(too long)");
+
+    private static final byte[] NO_BYTES = {};
+
+    /** The reader never skips a request of this size. */
+    private static final int SHORT_BYTES = 64 << 10;
+
+    private final LongSupplier mostBytes;
+    private byte[] waiting = NO_BYTES;
+
+    /** Whether the array belongs to the sender, so that the reader must not write to it. */
+    private boolean isBorrowed;
+
     private int position;
     private int limit;
     /** The arguments of the present request that have arrived, and how many are missing. */
-    private final List<Bytes> arguments = new ArrayList<>();
+    private final ArrayList<Bytes> arguments = new ArrayList<>();
 
     private long missingArguments;
     private long argumentBytes;
+
+    /** How many bytes of the present argument are missing, with the line break after it; -1 before its length. */
     private int missingBytes = -1;
+
+    /** The beginning of an argument that arrives in pieces. The array grows with the pieces, because a damaged length must not allocate much. */
+    private byte[] partial = NO_BYTES;
+
+    private int partialLength;
+    private boolean isSkipping;
     private boolean isStrange;
 
-    /** Adds bytes from the client. */
+    /** Makes a reader for the bytes of another server, or of the disk. */
+    public RequestReader() {
+        this(() -> Long.MAX_VALUE);
+    }
+
+    /** @param mostBytes how much of the heap a request can need at present. The reader skips a longer request */
+    public RequestReader(LongSupplier mostBytes) {
+        this.mostBytes = mostBytes;
+    }
+
+    /** {@return whether the reader has skipped this request} */
+    @SuppressWarnings("ReferenceEquality") // a client can send the same text
+    public static boolean isTooLong(List<Bytes> request) {
+        return request.get(0) == TOO_LONG;
+    }
+
+    /** Adds bytes from the client. The reader can keep the buffer, so the caller must not change its content afterwards. */
     public void add(ByteBuffer bytes) {
         int kept = waitingBytes();
         int added = bytes.remaining();
-        if (waiting.length - limit < added) {
-            // The spare room keeps a long value, which arrives in many pieces, from being copied with each piece.
-            waiting = Arrays.copyOfRange(waiting, position, position + kept + Math.max(added, kept / 2));
+        if (kept == 0 && bytes.hasArray()) {
+            waiting = bytes.array();
+            position = bytes.arrayOffset() + bytes.position();
+            limit = position + added;
+            isBorrowed = true;
+            bytes.position(bytes.limit());
+            return;
+        }
+        if (isBorrowed || waiting.length - limit < added) {
+            // The spare room keeps a long pipeline, which waits behind a command, from being copied with each piece.
+            byte[] own = new byte[kept + Math.max(added, kept / 2)];
+            System.arraycopy(waiting, position, own, 0, kept);
+            waiting = own;
             position = 0;
             limit = kept;
+            isBorrowed = false;
         }
         bytes.get(waiting, limit, added);
         limit += added;
@@ -51,15 +107,19 @@ public final class RequestReader {
 
     /** {@return a reader that goes on at the same place, without the limits for a client that has not logged in} */
     public RequestReader copy() {
-        RequestReader copy = new RequestReader();
-        copy.add(ByteBuffer.wrap(waiting, position, waitingBytes()));
+        RequestReader copy = new RequestReader(mostBytes);
+        copy.add(ByteBuffer.wrap(Arrays.copyOfRange(waiting, position, limit)));
         copy.arguments.addAll(arguments);
         copy.missingArguments = missingArguments;
         copy.missingBytes = missingBytes;
+        copy.argumentBytes = argumentBytes;
+        copy.partial = partial.clone();
+        copy.partialLength = partialLength;
+        copy.isSkipping = isSkipping;
         return copy;
     }
 
-    /** {@return how many bytes wait to be read, or belong to a request that is not complete} */
+    /** {@return how many bytes wait to be read, and how much of the heap the request needs that is not complete} */
     public long heldBytes() {
         return waitingBytes() + argumentBytes;
     }
@@ -75,6 +135,16 @@ public final class RequestReader {
      * @throws RequestException if the client broke the protocol
      */
     public Optional<List<Bytes>> next() throws RequestException {
+        Optional<List<Bytes>> request = read();
+        if (position == limit) {
+            waiting = NO_BYTES;
+            position = 0;
+            limit = 0;
+        }
+        return request;
+    }
+
+    private Optional<List<Bytes>> read() throws RequestException {
         while (true) {
             if (missingArguments == 0) {
                 boolean isTyped = waitingBytes() > 0 && waiting[position] != '*';
@@ -96,9 +166,9 @@ public final class RequestReader {
             } else if (!readArgument()) {
                 return Optional.empty();
             } else if (missingArguments == 0) {
-                List<Bytes> request = List.copyOf(arguments);
-                arguments.clear();
-                argumentBytes = 0;
+                List<Bytes> request = isSkipping ? List.of(TOO_LONG) : copyOfArguments();
+                forgetArguments();
+                isSkipping = false;
                 return Optional.of(request);
             }
         }
@@ -120,28 +190,92 @@ public final class RequestReader {
             if (isStrange && length > MOST_STRANGE_BULK_BYTES) {
                 throw new RequestException("unauthenticated bulk length");
             }
-            missingBytes = (int) length;
+            missingBytes = (int) length + 2;
+            argumentBytes += isSkipping ? 0 : HeapCost.ofElement(length);
+            if (argumentBytes > SHORT_BYTES && argumentBytes > mostBytes.getAsLong()) {
+                forgetArguments();
+                isSkipping = true;
+            }
         }
-        if (waitingBytes() < missingBytes + 2) {
+        if (partialLength == 0 && missingBytes >= 2 && missingBytes <= waitingBytes() && !isSkipping) {
+            arguments.add(Bytes.wrap(Arrays.copyOfRange(waiting, position, position + missingBytes - 2)));
+            position += missingBytes;
+        } else if (!readPiece()) {
             return false;
         }
-        arguments.add(Bytes.wrap(Arrays.copyOfRange(waiting, position, position + missingBytes)));
-        argumentBytes += missingBytes;
-        position += missingBytes + 2; // the line break after the argument
         missingBytes = -1;
         missingArguments--;
         return true;
     }
 
+    /** Returns whether this was the last piece of the argument. */
+    private boolean readPiece() {
+        int arrived = Math.min(missingBytes, waitingBytes());
+        if (!isSkipping) {
+            keep(Math.clamp(missingBytes - 2L, 0, arrived));
+        }
+        position += arrived;
+        missingBytes -= arrived;
+        if (missingBytes > 0) {
+            return false;
+        }
+        if (!isSkipping) {
+            arguments.add(Bytes.wrap(partial));
+        }
+        partial = NO_BYTES;
+        partialLength = 0;
+        return true;
+    }
+
+    /** Adds some waiting bytes to the present argument. With the last bytes, the array has the length of the argument. */
+    private void keep(int count) {
+        if (partialLength + count > partial.length) {
+            partial = Arrays.copyOf(
+                    partial, (int) Math.min(partialLength + missingBytes - 2L, 4L * partialLength + count));
+        }
+        System.arraycopy(waiting, position, partial, partialLength, count);
+        partialLength += count;
+    }
+
+    /** The usual requests need no second array. */
+    private List<Bytes> copyOfArguments() {
+        return switch (arguments.size()) {
+            case 2 -> List.of(arguments.get(0), arguments.get(1));
+            case 3 -> List.of(arguments.get(0), arguments.get(1), arguments.get(2));
+            default -> List.copyOf(arguments);
+        };
+    }
+
+    private void forgetArguments() {
+        arguments.clear();
+        if (argumentBytes > SHORT_BYTES) {
+            arguments.trimToSize();
+        }
+        argumentBytes = 0;
+    }
+
     /** Takes the line that begins an array or a bulk string. */
     private long takeLength(int end, long most, String problem) throws RequestException {
-        long length = Numbers.whole(Bytes.wrap(Arrays.copyOfRange(waiting, position + 1, end)))
-                .orElse(Long.MAX_VALUE);
+        long length = number(position + 1, end);
         position = end + 2;
         if (length > most) {
             throw new RequestException(problem);
         }
         return length;
+    }
+
+    /** Reads the usual short lengths without an object. */
+    private long number(int from, int to) {
+        boolean isPlain = to > from && to - from < 10 && waiting[from] != '0';
+        long number = 0;
+        for (int index = from; isPlain && index < to; index++) {
+            isPlain = waiting[index] >= '0' && waiting[index] <= '9';
+            number = 10 * number + waiting[index] - '0';
+        }
+        return isPlain
+                ? number
+                : Numbers.whole(Bytes.wrap(Arrays.copyOfRange(waiting, from, to)))
+                        .orElse(Long.MAX_VALUE);
     }
 
     /** {@return the index at which the next line ends; -1 if the line is not complete} */

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.redis.internal.data.ScannableMap.Page;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,5 +47,24 @@ class ScannableMapTest {
         } while (cursor != 0);
 
         assertThat(shown).containsAll(lasting);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void mapBehavesAsAnyMapWhileItGrowsAndShrinks(long seed) {
+        Random random = new Random(seed);
+        Map<Bytes, Integer> expected = new HashMap<>();
+        for (int step = 0; step < 6_000; step++) {
+            Bytes key = Bytes.of(random.nextInt(300));
+            if (step / 1_500 % 2 == 0 && random.nextInt(4) > 0) {
+                assertThat(map.put(key, step)).isEqualTo(expected.put(key, step));
+            } else {
+                assertThat(map.remove(key)).isEqualTo(expected.remove(key));
+            }
+            if (step % 500 == 0) {
+                assertThat(Set.copyOf(map.randomKeys(random, map.size()))).isEqualTo(expected.keySet());
+            }
+        }
+        expected.forEach((key, value) -> assertThat(map.get(key)).isEqualTo(value));
     }
 }

@@ -129,7 +129,10 @@ final class SimulatedServers {
 
     /** {@return the commands that make the data of a server, in an order that depends only on the data} */
     Set<String> data(int id) {
-        return read(server(id).copies().snapshot()).stream()
+        List<ByteBuffer> pieces = new ArrayList<>();
+        server(id).copies().snapshot(pieces::add);
+        return pieces.stream()
+                .flatMap(piece -> read(piece).stream())
                 .flatMap(List::stream)
                 .map(effect -> effect.database() + " " + text(effect.command()))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -11,6 +11,7 @@ import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
+import io.embeddedcluster.redis.internal.node.HeapBudget;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
@@ -131,6 +132,7 @@ final class SentinelSimulation {
                                     .findFirst(),
                             AssertionError::new,
                             ledger,
+                            new HeapBudget(1),
                             Optional.empty(),
                             new FrozenTopology(),
                             new RedisRecording(() -> 0),

@@ -55,7 +55,12 @@ final class SimulatedServer implements LocalServer {
     }
 
     @Override
-    public List<Bytes> keys(int slot) {
+    public int keyCount(int slot) {
+        return keys(slot, Long.MAX_VALUE).size();
+    }
+
+    @Override
+    public List<Bytes> keys(int slot, long most) {
         return List.of();
     }
 

@@ -9,6 +9,7 @@ import io.embeddedcluster.redis.internal.data.HashValue;
 import io.embeddedcluster.redis.internal.data.ScannableMap.Page;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.LongDouble;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -221,6 +222,7 @@ public final class HashCommands {
     }
 
     private List<Bytes> repeating(HashValue hash, long count) {
+        HeapMeter.requireElements(count);
         List<Bytes> fields = new ArrayList<>();
         for (long i = 0; i < count; i++) {
             fields.add(hash.randomField(random));

@@ -9,6 +9,7 @@ import io.embeddedcluster.redis.internal.data.ScannableMap.Page;
 import io.embeddedcluster.redis.internal.data.SetValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,6 +154,7 @@ public final class SetCommands {
     }
 
     private List<Bytes> repeating(SetValue set, long count) {
+        HeapMeter.requireElements(count);
         List<Bytes> members = new ArrayList<>();
         for (long i = 0; i < count; i++) {
             members.add(set.randomMember(random));

@@ -19,12 +19,14 @@ public final class SlowLog {
     private static final int MOST_ARGUMENT_BYTES = 128;
 
     private final Settings settings;
+    private final Settings.Current threshold;
     private final Deque<Reply> newestFirst = new ArrayDeque<>();
     private long nextId;
 
     /** Makes an empty log. */
     public SlowLog(Settings settings) {
         this.settings = settings;
+        this.threshold = settings.current("slowlog-log-slower-than");
     }
 
     /** Adds the commands. */
@@ -51,7 +53,7 @@ public final class SlowLog {
 
     /** A command has run. */
     public void ran(CommandSpec command, Call call, long micros) {
-        long leastMicros = settings.number("slowlog-log-slower-than");
+        long leastMicros = threshold.number();
         if (leastMicros >= 0 && micros >= leastMicros && !command.flags().contains("skip_slowlog")) {
             newestFirst.addFirst(Reply.array(
                     Reply.of(nextId++),

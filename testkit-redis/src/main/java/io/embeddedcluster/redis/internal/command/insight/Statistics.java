@@ -2,7 +2,7 @@ package io.embeddedcluster.redis.internal.command.insight;
 
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.wire.Reply;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class Statistics {
         CLIENT_OUTPUT_BUFFER_LIMIT_DISCONNECTIONS
     }
 
-    private final Map<Counter, long[]> counts = new EnumMap<>(Counter.class);
+    private final long[] counts = new long[Counter.values().length];
     private final Map<String, Calls> calls = new LinkedHashMap<>();
     private final Map<String, Long> errorCounts = new TreeMap<>();
     private long second;
@@ -45,16 +45,14 @@ public final class Statistics {
         private long failedCount;
     }
 
+    @SuppressWarnings("EnumOrdinal") // the array is private, and lives as long as this run
     public void add(Counter counter, long amount) {
-        cell(counter)[0] += amount;
+        counts[counter.ordinal()] += amount;
     }
 
+    @SuppressWarnings("EnumOrdinal") // as above
     public long count(Counter counter) {
-        return cell(counter)[0];
-    }
-
-    private long[] cell(Counter counter) {
-        return counts.computeIfAbsent(counter, first -> new long[1]);
+        return counts[counter.ordinal()];
     }
 
     /** A command has run. */
@@ -78,7 +76,8 @@ public final class Statistics {
     }
 
     private Calls callsOf(String command) {
-        return calls.computeIfAbsent(command, first -> new Calls());
+        Calls known = calls.get(command);
+        return known != null ? known : calls.computeIfAbsent(command, _ -> new Calls());
     }
 
     private void count(Reply.Failure error) {
@@ -93,13 +92,13 @@ public final class Statistics {
     public void tick(long millis) {
         if (millis / 1_000 != second) {
             second = millis / 1_000;
-            commandsOfLastSecond = cell(Counter.TOTAL_COMMANDS_PROCESSED)[0] - commandsBeforeSecond;
+            commandsOfLastSecond = count(Counter.TOTAL_COMMANDS_PROCESSED) - commandsBeforeSecond;
             commandsBeforeSecond += commandsOfLastSecond;
         }
     }
 
     public void reset() {
-        counts.clear();
+        Arrays.fill(counts, 0);
         calls.clear();
         errorCounts.clear();
         commandsBeforeSecond = 0;
@@ -109,7 +108,7 @@ public final class Statistics {
     public Map<String, Object> counterFields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (Counter counter : Counter.values()) {
-            fields.put(counter.name().toLowerCase(Locale.ROOT), cell(counter)[0]);
+            fields.put(counter.name().toLowerCase(Locale.ROOT), count(counter));
         }
         fields.put("instantaneous_ops_per_sec", commandsOfLastSecond);
         return fields;

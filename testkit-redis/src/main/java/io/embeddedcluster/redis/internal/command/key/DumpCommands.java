@@ -60,6 +60,7 @@ public final class DumpCommands {
             call.replaceEffects(wasPresent ? List.of(Call.command("DEL", key)) : List.of());
             return Reply.OK;
         }
+        call.keys().requireRoom(restored.heapBytes());
         restored.move(ValuePayload.KEY, call.keys(), key);
         if (time > 0) {
             call.keys().expireAt(key, expiryMillis);

@@ -172,8 +172,7 @@ public final class KeyCommands {
 
     private Reply keys(Call call) {
         Predicate<Bytes> pattern = ScanOptions.pattern(call.argument(1));
-        return Reply.of(order.of(call.keys().keys()).stream()
-                .filter(pattern)
+        return Reply.of(order.of(call.keys().keys().stream().filter(pattern).toList()).stream()
                 .map(Reply::of)
                 .toList());
     }

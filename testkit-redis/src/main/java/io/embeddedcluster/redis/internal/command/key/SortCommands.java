@@ -12,6 +12,7 @@ import io.embeddedcluster.redis.internal.data.StringValue;
 import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
@@ -69,6 +70,8 @@ public final class SortCommands {
                 && value.filter(SortedSetValue.class::isInstance).isPresent()) {
             Collections.reverse(elements);
         }
+        HeapMeter.requireElements(
+                (long) options.page(elements).size() * options.results().size());
         List<Optional<Bytes>> results = new ArrayList<>();
         for (Bytes element : options.page(elements)) {
             if (options.results().isEmpty()) {
@@ -85,6 +88,7 @@ public final class SortCommands {
         }
         ListValue stored = new ListValue();
         results.forEach(result -> stored.add(result.orElse(Bytes.EMPTY)));
+        call.keys().requireRoom(2 * stored.heapBytes());
         store(call, options.target().get(), stored);
         return Reply.of(stored.size());
     }

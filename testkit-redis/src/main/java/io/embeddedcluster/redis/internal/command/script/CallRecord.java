@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command.script;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -18,6 +19,7 @@ final class CallRecord {
     private final Deque<Result> results = new ArrayDeque<>();
     private boolean isRecording;
     private boolean hasDiverged;
+    private long heapBytes;
 
     /** {@return a table whose functions use this record} */
     LuaTable around(LuaTable library) {
@@ -30,7 +32,13 @@ final class CallRecord {
     void begin(boolean mayMove) {
         results.clear();
         isRecording = mayMove;
+        heapBytes = 0;
         hasDiverged = false;
+    }
+
+    /** {@return whether the heap has had room for all calls; otherwise the script cannot begin again} */
+    boolean isComplete() {
+        return heapBytes <= HeapMeter.MOST_BYTES / 2;
     }
 
     void repeat() {
@@ -44,8 +52,14 @@ final class CallRecord {
 
     private Object[] run(LuaFunction function, Arguments call) {
         if (isRecording) {
-            results.add(new Result(function, texts(call), outcome(function, call)));
-            return results.getLast().outcome.get();
+            Result result = new Result(function, texts(call), outcome(function, call));
+            results.add(result);
+            result.arguments.forEach(this::count);
+            if (!isComplete()) {
+                results.clear();
+                isRecording = false;
+            }
+            return result.outcome.get();
         }
         Result earlier = results.poll();
         hasDiverged |= earlier != null && !(earlier.function.equals(function) && earlier.arguments.equals(texts(call)));
@@ -59,9 +73,17 @@ final class CallRecord {
         return Arrays.stream(call.from(1)).filter(Values::isText).toList();
     }
 
-    private static Supplier<Object[]> outcome(LuaFunction function, Arguments call) {
+    private void count(Object value) {
+        heapBytes += LuaTable.ENTRY_HEAP_BYTES + (value instanceof Bytes text ? text.length() : 0);
+        if (value instanceof LuaTable table) {
+            table.forEach((_, content) -> count(content));
+        }
+    }
+
+    private Supplier<Object[]> outcome(LuaFunction function, Arguments call) {
         try {
             Object[] values = function.run(call);
+            Arrays.stream(values).forEach(this::count);
             return () -> values;
         } catch (LuaException failure) {
             return () -> {

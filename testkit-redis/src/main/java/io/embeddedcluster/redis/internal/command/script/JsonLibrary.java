@@ -2,7 +2,9 @@ package io.embeddedcluster.redis.internal.command.script;
 
 import static io.embeddedcluster.redis.internal.command.script.Nil.NIL;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import java.util.Locale;
 import java.util.Map;
 
@@ -16,6 +18,8 @@ final class JsonLibrary {
     /** Stands for {@code null} in a table, which cannot contain nil. */
     static final Object NULL = new Object();
 
+    /** How deep {@code cjson} in a script can nest arrays and objects, as in Redis. Beyond it, the script gets an error. */
+    @Limit("Redis")
     static final int MOST_LEVELS = 1_000;
 
     private static final String ESCAPED = "\b\t\n\f\r\"\\/";
@@ -61,6 +65,7 @@ final class JsonLibrary {
     }
 
     private void write(Arguments call, Object value, StringBuilder text, int level) {
+        requireRoom(text);
         if (value instanceof Bytes string) {
             writeString(string, text);
         } else if (value instanceof Double number) {
@@ -86,6 +91,11 @@ final class JsonLibrary {
         } else {
             throw call.error("Cannot serialise " + Values.type(value) + ": type not supported");
         }
+    }
+
+    /** The builder needs up to twice its length. */
+    private static void requireRoom(StringBuilder text) {
+        HeapMeter.require("The JSON text", 2L * text.length());
     }
 
     private static String number(Arguments call, double number) {
@@ -138,6 +148,7 @@ final class JsonLibrary {
     private static void writeString(Bytes string, StringBuilder text) {
         text.append('"');
         for (char character : Values.latin(string).toCharArray()) {
+            requireRoom(text);
             int escaped = ESCAPED.indexOf(character);
             if (escaped >= 0) {
                 text.append('\\').append(NAMES.charAt(escaped));

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.command.script;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +27,7 @@ final class JsonReader {
     private final Arguments call;
     private final String text;
     private int position;
+    private final HeapMeter meter = LuaTable.meter();
     private int levels;
 
     /** The present token, its value, and its position. */
@@ -54,6 +56,7 @@ final class JsonReader {
     }
 
     private Object readValue() {
+        meter.add(LuaTable.ENTRY_HEAP_BYTES);
         return switch (token) {
             case STRING, "T_NUMBER", "T_BOOLEAN", "T_NULL" -> value;
             case "T_OBJ_BEGIN" -> readObject();

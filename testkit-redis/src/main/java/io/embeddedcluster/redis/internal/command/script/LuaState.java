@@ -2,8 +2,11 @@ package io.embeddedcluster.redis.internal.command.script;
 
 import static io.embeddedcluster.redis.internal.command.script.Nil.NIL;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.redis.internal.lua.NativeLua;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,7 +33,8 @@ final class LuaState implements AutoCloseable {
     /** Keeps all results. */
     private static final int ALL = -1;
 
-    /** The stack of Lua has place for 8,000 values. */
+    /** How many values a function of {@code cmsgpack} or {@code struct} can give a script. With more, the script gets the error "stack overflow". */
+    @Limit("Redis")
     static final int MOST_RESULTS = 7_900;
 
     /** The content of tables that are deeper in each other is missing. No function reads it. */
@@ -45,6 +49,9 @@ final class LuaState implements AutoCloseable {
     private final int run;
     private final int callInfo;
     private @Nullable Throwable defect;
+
+    /** Counts the arguments of the present function, or the result of the script. */
+    private HeapMeter meter = LuaTable.meter();
 
     /**
      * Makes an interpreter.
@@ -110,10 +117,13 @@ final class LuaState implements AutoCloseable {
     }
 
     private void callForOneResult(int arguments) {
+        meter = LuaTable.meter();
         if (!call(arguments, 2) || lua.isNil(-2)) {
-            Object refusal = value(-1);
-            lua.setTop(0);
-            throw new LuaException(refusal);
+            try {
+                throw new LuaException(value(-1));
+            } finally {
+                lua.setTop(0);
+            }
         }
         lua.pop(1);
     }
@@ -151,8 +161,13 @@ final class LuaState implements AutoCloseable {
         push(arguments);
         push(script.isFunction());
         boolean isDone = call(4, 2);
-        Object[] results = isDone ? new Object[] {value(-2), value(-1)} : new Object[] {false, NIL};
-        lua.setTop(0);
+        meter = LuaTable.meter();
+        Object[] results;
+        try {
+            results = isDone ? new Object[] {value(-2), value(-1)} : new Object[] {false, NIL};
+        } finally {
+            lua.setTop(0);
+        }
         Throwable problem = defect;
         defect = null;
         if (problem != null) {
@@ -182,6 +197,7 @@ final class LuaState implements AutoCloseable {
 
     /** {@return a number as scripts show it} */
     Bytes text(double number) {
+        meter = LuaTable.meter();
         lua.push(number);
         Bytes text = bytes(-1);
         lua.pop(1);
@@ -221,6 +237,7 @@ final class LuaState implements AutoCloseable {
 
     private int run(LuaFunction function) {
         try {
+            meter = LuaTable.meter();
             Object[] values = new Object[lua.getTop()];
             // The arguments can fill the stack, so each argument leaves it at once.
             for (int i = values.length - 1; i >= 0; i--) {
@@ -236,6 +253,9 @@ final class LuaState implements AutoCloseable {
             return results.length;
         } catch (LuaException failure) {
             push(failure.value());
+        } catch (CommandException refusal) {
+            meter = LuaTable.meter();
+            push(LuaValues.table("err", Bytes.of(String.valueOf(refusal.getMessage()))));
         } catch (RuntimeException | Error problem) {
             defect = problem;
             lua.push(problem.toString());
@@ -257,6 +277,7 @@ final class LuaState implements AutoCloseable {
 
     private Bytes bytes(int index) {
         ByteBuffer buffer = Objects.requireNonNull(lua.toDirectBuffer(index));
+        meter.add(buffer.remaining());
         byte[] content = new byte[buffer.remaining()];
         buffer.get(content);
         return Bytes.wrap(content);
@@ -295,6 +316,7 @@ final class LuaState implements AutoCloseable {
             lua.pushValue(index);
             lua.pushNil();
             while (lua.next(-2) != 0) {
+                meter.add(LuaTable.ENTRY_HEAP_BYTES);
                 table.set(value(-2, known, level + 1), value(-1, known, level + 1));
                 lua.pop(1);
             }

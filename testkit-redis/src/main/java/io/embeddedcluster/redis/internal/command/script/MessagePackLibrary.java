@@ -2,7 +2,9 @@ package io.embeddedcluster.redis.internal.command.script;
 
 import static io.embeddedcluster.redis.internal.command.script.Nil.NIL;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,10 @@ import java.util.List;
  * @spec https://github.com/msgpack/msgpack/blob/master/spec.md MessagePack specification
  */
 final class MessagePackLibrary {
+
+    /** How deep {@code cmsgpack.unpack} in a script can nest tables. Beyond it, the script gets the error "stack overflow". */
+    @Limit("Redis")
+    private static final int MOST_LEVELS = 1_000;
 
     private MessagePackLibrary() {}
 
@@ -46,10 +52,10 @@ final class MessagePackLibrary {
         if (start > packed.length()) {
             throw call.error("Start offset " + start + " greater than input length " + packed.length() + ".");
         }
-        Reader reader = new Reader(call, packed.toBuffer().position((int) start));
+        Reader reader = new Reader(call, packed.toBuffer().position((int) start), LuaTable.meter());
         List<Object> values = new ArrayList<>();
         while (reader.packed.hasRemaining() && values.size() < limit) {
-            values.add(reader.next());
+            values.add(reader.next(0));
         }
         if (values.size() > LuaState.MOST_RESULTS) {
             throw call.error(
@@ -62,16 +68,20 @@ final class MessagePackLibrary {
     }
 
     /** Reads one value after the other. */
-    private record Reader(Arguments call, ByteBuffer packed) {
+    private record Reader(Arguments call, ByteBuffer packed, HeapMeter meter) {
 
-        Object next() {
+        Object next(int level) {
+            meter.add(LuaTable.ENTRY_HEAP_BYTES);
+            if (level > MOST_LEVELS) {
+                throw call.error("stack overflow (the tables are nested deeper than " + MOST_LEVELS + " levels)");
+            }
             int type = (int) number(1);
             if (type < 0x80) {
                 return (double) type;
             } else if (type < 0x90) {
-                return map(type & 0xf);
+                return map(type & 0xf, level);
             } else if (type < 0xa0) {
-                return array(type & 0xf);
+                return array(type & 0xf, level);
             } else if (type < 0xc0) {
                 return text(type & 0x1f);
             } else if (type >= 0xe0) {
@@ -91,8 +101,8 @@ final class MessagePackLibrary {
                 case 0xd2 -> (double) (int) number(4);
                 case 0xd3 -> (double) number(8);
                 case 0xd9, 0xda, 0xdb -> text(number(1 << (type - 0xd9)));
-                case 0xdc, 0xdd -> array(number(2 << (type - 0xdc)));
-                case 0xde, 0xdf -> map(number(2 << (type - 0xde)));
+                case 0xdc, 0xdd -> array(number(2 << (type - 0xdc)), level);
+                case 0xde, 0xdf -> map(number(2 << (type - 0xde)), level);
                 default -> throw call.error("Bad data format in input.");
             };
         }
@@ -123,19 +133,19 @@ final class MessagePackLibrary {
             return Bytes.wrap(text);
         }
 
-        private LuaTable array(long length) {
+        private LuaTable array(long length, int level) {
             LuaTable array = new LuaTable();
             for (int i = 1; i <= length; i++) {
-                array.set(i, next());
+                array.set(i, next(level + 1));
             }
             return array;
         }
 
-        private LuaTable map(long length) {
+        private LuaTable map(long length, int level) {
             LuaTable map = new LuaTable();
             for (int i = 0; i < length; i++) {
-                Object key = next();
-                Object value = next();
+                Object key = next(level + 1);
+                Object value = next(level + 1);
                 if (key == NIL || (key instanceof Double number && number.isNaN())) {
                     throw call.error("Bad data format in input.");
                 }

@@ -1,13 +1,16 @@
 package io.embeddedcluster.redis.internal.command.script;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
 
 /** Writes values in the shortest form that MessagePack has for them. */
 final class MessagePackWriter {
 
-    /** Tables that are deeper in each other become nil. */
+    /** How deep {@code cmsgpack.pack} in a script follows nested tables, as in Redis. A deeper table becomes nil. */
+    @Limit("Redis")
     private static final int MOST_LEVELS = 16;
 
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -17,6 +20,7 @@ final class MessagePackWriter {
     }
 
     void write(Object value, int level) {
+        HeapMeter.require("The packed value", 2L * written.size());
         switch (value) {
             case Bytes text -> {
                 writeLength(text.length(), 0xa0, 32, 0xd9, 1);

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.command.script;
 import static io.embeddedcluster.redis.internal.command.script.Nil.NIL;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.List;
 final class ReplyValues {
 
     private final Bytes bytes;
+    private final HeapMeter meter = LuaTable.meter();
     private int position;
 
     private ReplyValues(Bytes bytes) {
@@ -22,7 +24,7 @@ final class ReplyValues {
     /** {@return the value for a script} */
     static Object of(Reply reply, int version) {
         ReplyWriter writer = new ReplyWriter(version);
-        reply.writeTo(writer);
+        writer.write(reply);
         ByteBuffer written = writer.toBuffer();
         byte[] content = new byte[written.remaining()];
         written.get(content);
@@ -30,6 +32,7 @@ final class ReplyValues {
     }
 
     private Object next() {
+        meter.add(LuaTable.ENTRY_HEAP_BYTES);
         int type = bytes.at(position);
         int start = position + 1;
         while (bytes.at(position) != '\r') {

@@ -6,6 +6,7 @@ import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ final class ScriptRunner implements AutoCloseable {
     }
 
     private boolean mustStop() {
+        mayMove &= calls.isComplete();
         boolean isLong = mayMove && ++lookCount >= LONG_LOOK_COUNT && clock.wallMillis() - startMillis > LONG_MILLIS;
         isStopped |= isRunning && (isLong || isLate() || host.isAbandoned());
         return isRunning && isStopped;
@@ -83,10 +85,16 @@ final class ScriptRunner implements AutoCloseable {
     Reply run(Script script, Call call, List<Bytes> keys, boolean isReadOnly) {
         begin(settings.number(TIME_LIMIT), call.client().transaction().isEmpty());
         library.begin(script, call.client(), keys, isReadOnly);
-        Supplier<Reply> attempt = () -> reply(
-                script,
-                whileRunning(() ->
-                        lua.run(script, LuaValues.table(keys), LuaValues.table(call.argumentsFrom(3 + keys.size())))));
+        Supplier<Reply> attempt = () -> {
+            try {
+                return reply(
+                        script,
+                        whileRunning(() -> lua.run(
+                                script, LuaValues.table(keys), LuaValues.table(call.argumentsFrom(3 + keys.size())))));
+            } catch (CommandException tooLong) {
+                return tooLong.reply();
+            }
+        };
         Reply reply = attempt.get();
         if (isStopped && mayMove && !isLate()) {
             mayMove = false;

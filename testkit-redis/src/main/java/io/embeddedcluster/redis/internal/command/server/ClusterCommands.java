@@ -109,7 +109,7 @@ public final class ClusterCommands {
         if (slot < 0 || slot >= HashSlot.COUNT) {
             throw new CommandException("ERR Invalid slot");
         }
-        return Reply.of(cluster.get().server().keys((int) slot).size());
+        return Reply.of(cluster.get().server().keyCount((int) slot));
     }
 
     private Reply keys(Call call) {
@@ -118,8 +118,7 @@ public final class ClusterCommands {
         if (slot < 0 || slot >= HashSlot.COUNT || most < 0) {
             throw new CommandException("ERR Invalid slot or number of keys");
         }
-        return Reply.of(cluster.get().server().keys((int) slot).stream()
-                .limit(most)
+        return Reply.of(cluster.get().server().keys((int) slot, most).stream()
                 .map(Reply::of)
                 .toList());
     }

@@ -13,6 +13,7 @@ import io.embeddedcluster.redis.internal.data.SortedSetValue;
 import io.embeddedcluster.redis.internal.data.SortedSetValue.Page;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
@@ -226,6 +227,7 @@ public final class SortedSetCommands {
 
     /** {@return so many different members; if the count is negative, a member can be there again} */
     private List<ScoredMember> selectAtRandom(SortedSetValue set, long count) {
+        HeapMeter.requireElements(Math.max(0, -count));
         if (count < 0) {
             return Stream.generate(() -> set.members(oneRank(set), false).get(0))
                     .limit(-count)

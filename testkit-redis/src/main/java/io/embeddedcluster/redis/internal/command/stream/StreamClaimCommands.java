@@ -94,8 +94,10 @@ final class StreamClaimCommands {
         List<Reply> deleted = new ArrayList<>();
         StreamId next = StreamId.MIN;
         long looks = count * LOOKS;
-        for (PendingEntry entry :
-                List.copyOf(group.pending().tailMap(from, true).values())) {
+        for (PendingEntry entry : StreamSyntax.lazily(
+                        group.pending().tailMap(from, true).values())
+                .limit(looks + 1)
+                .toList()) {
             if (count == 0 || looks == 0) {
                 next = entry.id();
                 break;

@@ -76,7 +76,7 @@ final class StreamPendingCommands {
 
     private static Reply rows(
             NavigableMap<StreamId, PendingEntry> pending, StreamId to, long minIdle, long count, long nowMillis) {
-        List<PendingEntry> entries = pending.values().stream()
+        List<PendingEntry> entries = StreamSyntax.lazily(pending.values())
                 .takeWhile(entry -> !entry.id().isAfter(to))
                 .filter(entry -> minIdle == 0 || nowMillis - entry.deliveredMillis() >= minIdle)
                 .limit(count)

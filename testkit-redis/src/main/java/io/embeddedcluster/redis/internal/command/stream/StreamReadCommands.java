@@ -54,7 +54,7 @@ final class StreamReadCommands {
             case "$" -> stream.map(StreamValue::lastId).orElse(StreamId.MIN);
             // The client reads the last entry, so it begins after the entry before the last.
             case "+" ->
-                stream.flatMap(all -> all.reverseRange(StreamId.MIN, StreamId.MAX).stream()
+                stream.flatMap(all -> StreamSyntax.lazily(all.reverseRange(StreamId.MIN, StreamId.MAX))
                                 .skip(1)
                                 .findFirst())
                         .map(StreamEntry::id)
@@ -163,8 +163,10 @@ final class StreamReadCommands {
     /** {@return what a consumer has received and not acknowledged. A real server does not tell its replicas that it was delivered again} */
     private static Reply history(
             ConsumerGroup group, GroupConsumer consumer, StreamId after, long limit, long nowMillis) {
-        List<PendingEntry> pending =
-                List.copyOf(consumer.pending().tailMap(after, false).values());
+        List<PendingEntry> pending = StreamSyntax.lazily(
+                        consumer.pending().tailMap(after, false).values())
+                .limit(limit)
+                .toList();
         return StreamSyntax.first(
                 limit,
                 pending,

@@ -13,7 +13,11 @@ import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Ids, options and entries as several commands for streams read and write them. */
 final class StreamSyntax {
@@ -125,6 +129,11 @@ final class StreamSyntax {
 
     /** {@return an array with one element for each of the first values} */
     static <T> Reply first(long limit, Collection<T> values, Function<T, Reply> form) {
-        return Reply.of(values.stream().limit(limit).map(form).toList());
+        return Reply.of(lazily(values).limit(limit).map(form).toList());
+    }
+
+    /** {@return the values of a part of a tree} Their own stream would first count all of them. */
+    static <T> Stream<T> lazily(Collection<T> values) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(values.iterator(), Spliterator.ORDERED), false);
     }
 }

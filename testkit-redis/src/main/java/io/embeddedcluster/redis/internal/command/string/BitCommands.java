@@ -6,6 +6,8 @@ import io.embeddedcluster.redis.internal.command.CommandTable;
 import io.embeddedcluster.redis.internal.data.StringValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Numbers;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
@@ -33,8 +35,15 @@ public final class BitCommands {
         return call.keys().find(call.argument(1), StringValue.class).orElse(EMPTY);
     }
 
-    /** {@return the string of the first key for a change} */
-    static StringValue changeable(Call call) {
+    /**
+     * Returns the string of the first key for a change.
+     *
+     * @param leastLength of the string after the change
+     * @throws CommandException if the heap has no room for the string
+     */
+    static StringValue changeable(Call call, long leastLength) {
+        HeapMeter.require("The string", leastLength);
+        call.keys().requireRoom(string(call).growthBytes(leastLength));
         return call.keys().findOrAdd(call.argument(1), StringValue.class, () -> new StringValue(Bytes.EMPTY));
     }
 
@@ -49,7 +58,7 @@ public final class BitCommands {
         if (bit != 0 && bit != 1) {
             throw new CommandException("ERR bit is not an integer or out of range");
         }
-        StringValue value = changeable(call);
+        StringValue value = changeable(call, offset / Byte.SIZE + 1);
         int length = value.length();
         long old = value.bits(offset, 1);
         value.putBits(offset, 1, bit);
@@ -145,14 +154,14 @@ public final class BitCommands {
         List<StringValue> values = keys.stream()
                 .map(key -> call.keys().find(key, StringValue.class).orElse(EMPTY))
                 .toList();
-        byte[] result =
-                new byte[values.stream().mapToInt(StringValue::length).max().orElse(0)];
-        for (int i = 0; i < result.length; i++) {
-            int index = i;
-            int combined = values.stream()
-                    .mapToInt(value -> value.at(index))
-                    .reduce(operator)
-                    .orElse(0);
+        int length = values.stream().mapToInt(StringValue::length).max().orElse(0);
+        call.keys().requireRoom(HeapCost.ofArray(length));
+        byte[] result = new byte[length];
+        for (int i = 0; i < length; i++) {
+            int combined = values.getFirst().at(i);
+            for (int other = 1; other < values.size(); other++) {
+                combined = operator.applyAsInt(combined, values.get(other).at(i));
+            }
             result[i] = (byte) (isInverted ? ~combined : combined);
         }
         if (result.length == 0) {

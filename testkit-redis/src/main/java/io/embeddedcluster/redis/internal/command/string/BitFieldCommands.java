@@ -31,14 +31,15 @@ public final class BitFieldCommands {
         if (changes && call.name().equals("bitfield_ro")) {
             throw new CommandException("ERR BITFIELD_RO only supports the GET subcommand");
         }
-        StringValue value = changes ? BitCommands.changeable(call) : BitCommands.string(call);
+        long end = steps.stream()
+                .filter(step -> step.kind != Kind.GET)
+                .mapToLong(step -> step.offset + step.number.bits())
+                .max()
+                .orElse(0);
+        StringValue value =
+                changes ? BitCommands.changeable(call, Math.ceilDiv(end, Byte.SIZE)) : BitCommands.string(call);
         int length = value.length();
         if (changes) {
-            long end = steps.stream()
-                    .filter(step -> step.kind != Kind.GET)
-                    .mapToLong(step -> step.offset + step.number.bits())
-                    .max()
-                    .orElse(0);
             value.putBits(end - 1, 1, value.bits(end - 1, 1));
         }
         boolean hasChanged = value.length() > length;

@@ -1,5 +1,6 @@
 package io.embeddedcluster.redis.internal.command.string;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandSpec;
 import io.embeddedcluster.redis.internal.command.CommandTable;
@@ -8,6 +9,8 @@ import io.embeddedcluster.redis.internal.data.CommonSubsequence.Match;
 import io.embeddedcluster.redis.internal.data.StringValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +19,8 @@ import java.util.Optional;
 /** The commands that read or change a part of a string. */
 public final class SubstringCommands {
 
-    /** The longest string. The default of {@code proto-max-bulk-len}. */
+    /** The longest string, as in Redis with the default of {@code proto-max-bulk-len}. A command that would make a longer string gets an error. */
+    @Limit("Redis")
     static final long MOST_BYTES = 512L << 20;
 
     private SubstringCommands() {}
@@ -47,7 +51,7 @@ public final class SubstringCommands {
     }
 
     private static Reply put(Call call, int offset, Bytes part) {
-        StringValue value = BitCommands.changeable(call);
+        StringValue value = BitCommands.changeable(call, (long) offset + part.length());
         value.put(offset, part);
         call.keys().changed(call.argument(1));
         return Reply.of(value.length());
@@ -76,7 +80,7 @@ public final class SubstringCommands {
     private static Reply range(Call call) {
         long start = call.whole(2);
         long end = call.whole(3);
-        Bytes string = BitCommands.string(call).bytes();
+        StringValue string = BitCommands.string(call);
         int length = string.length();
         long from = Math.max(0, start < 0 ? start + length : start);
         long to = Math.min(length - 1L, Math.max(0, end < 0 ? end + length : end));
@@ -107,9 +111,11 @@ public final class SubstringCommands {
         if (wantsLength && wantsMatches) {
             throw new CommandException("ERR If you want both the length and indexes, please just use IDX.");
         }
-        if ((first.length() + 1L) * (second.length() + 1L) * Integer.BYTES > MOST_BYTES) {
+        long tableBytes = (first.length() + 1L) * (second.length() + 1L) * Integer.BYTES;
+        if (tableBytes > MOST_BYTES) {
             throw new CommandException("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
+        HeapMeter.require("The comparison", tableBytes + HeapCost.ofElement(0) * first.length());
         CommonSubsequence common = CommonSubsequence.of(first, second);
         if (wantsMatches) {
             return Reply.map(List.of(

@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.data.stream;
 import io.embeddedcluster.redis.internal.data.Packing;
 import io.embeddedcluster.redis.internal.data.Value;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapCost;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,10 @@ import java.util.TreeMap;
 /** A stream: entries in the order of their ids, and the groups that read them. */
 public final class StreamValue implements Value {
 
+    private static final int EMPTY_HEAP_BYTES = 400;
+    private static final int ENTRY_HEAP_BYTES = 320;
+    private static final int PENDING_HEAP_BYTES = 200;
+
     private final NavigableMap<StreamId, StreamEntry> entries = new TreeMap<>();
     private final NavigableMap<StreamId, StreamBlock> blocks = new TreeMap<>();
     private final NavigableMap<Bytes, ConsumerGroup> groups = new TreeMap<>();
@@ -21,6 +26,7 @@ public final class StreamValue implements Value {
     private StreamId lastId = StreamId.MIN;
     private StreamId highestDeletedId = StreamId.MIN;
     private long addedCount;
+    private long entryHeapBytes;
 
     @Override
     public String typeName() {
@@ -47,10 +53,23 @@ public final class StreamValue implements Value {
                         + blocks.lastEntry().getValue().bytes();
     }
 
+    /** Each group counts as if all entries were pending, because the server refuses no read of a group. */
+    @Override
+    public long heapBytes() {
+        return EMPTY_HEAP_BYTES
+                + entryHeapBytes
+                + groups.size() * (EMPTY_HEAP_BYTES + (long) length() * PENDING_HEAP_BYTES);
+    }
+
+    private static long heapBytes(StreamEntry entry) {
+        return ENTRY_HEAP_BYTES + HeapCost.of(entry.fields());
+    }
+
     @Override
     public Value copy() {
         StreamValue copy = new StreamValue();
         copy.entries.putAll(entries);
+        copy.entryHeapBytes = entryHeapBytes;
         blocks.forEach((id, block) -> copy.blocks.put(id, block.copy()));
         groups.forEach((name, group) -> copy.groups.put(name, group.copy(copy)));
         copy.setLastId(lastId, addedCount, highestDeletedId);
@@ -112,6 +131,7 @@ public final class StreamValue implements Value {
             blocks.lastEntry().getValue().add(entry);
         }
         entries.put(entry.id(), entry);
+        entryHeapBytes += heapBytes(entry);
         lastId = entry.id();
         addedCount++;
     }
@@ -152,9 +172,11 @@ public final class StreamValue implements Value {
 
     /** Deletes an entry and returns whether it existed. */
     public boolean delete(StreamId id) {
-        if (entries.remove(id) == null) {
+        StreamEntry removed = entries.remove(id);
+        if (removed == null) {
             return false;
         }
+        entryHeapBytes -= heapBytes(removed);
         var block = blocks.floorEntry(id);
         if (block.getValue().entries() == 1) {
             blocks.remove(block.getKey());
@@ -177,12 +199,15 @@ public final class StreamValue implements Value {
             }
             if (entries.size() - first.entries() >= trim.maxLength()
                     || trim.minId().isAfter(first.last())) {
-                entries.headMap(first.last(), true).clear();
+                Collection<StreamEntry> removed =
+                        entries.headMap(first.last(), true).values();
+                removed.forEach(entry -> entryHeapBytes -= heapBytes(entry));
+                removed.clear();
                 blocks.pollFirstEntry();
             } else if (trim.isApproximate()) {
                 break;
             } else {
-                entries.pollFirstEntry();
+                entryHeapBytes -= heapBytes(entries.pollFirstEntry().getValue());
                 first.delete();
             }
         }

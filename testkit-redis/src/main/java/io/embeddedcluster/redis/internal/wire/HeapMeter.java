@@ -1,0 +1,50 @@
+package io.embeddedcluster.redis.internal.wire;
+
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
+
+/** Counts the heap that one step of a server needs, such as a reply, and ends the step before it fills the heap. */
+public final class HeapMeter {
+
+    /**
+     * The size of one request, transaction, string or reply, and of the writes of one script or a value that it passes on. The limit is at most an
+     * eighth of the heap. Each argument counts about 40 bytes more than its length, and each element of a reply 16. Beyond the limit, the client gets
+     * the error {@code OOM}, and its connection stays open. If only the reply is too long, the command has run.
+     */
+    @Limit("Redis")
+    private static final int REAL_BYTES = 1 << 30;
+
+    /** The limit in this JVM. */
+    public static final int MOST_BYTES = HeapShare.limit(REAL_BYTES);
+
+    private final String subject;
+    private long bytes;
+
+    /** @param subject of the error, such as "The reply" */
+    public HeapMeter(String subject) {
+        this.subject = subject;
+    }
+
+    /** Counts more bytes, and throws a {@link CommandException} if the sum is above the limit. */
+    public void add(long more) {
+        bytes += more;
+        require(subject, bytes);
+    }
+
+    /** Throws a {@link CommandException} if the bytes are above the limit. */
+    public static void require(String subject, long bytes) {
+        if (bytes > MOST_BYTES) {
+            throw refusal(subject);
+        }
+    }
+
+    /** {@return the error for a step that is above the limit} */
+    public static CommandException refusal(String subject) {
+        return CommandException.outOfHeap(subject + " needs more than " + (MOST_BYTES >> 20) + " MiB");
+    }
+
+    /** Throws a {@link CommandException} if a reply with so many elements is above the limit. */
+    public static void requireElements(long count) {
+        require("The reply", Math.min(count, MOST_BYTES) * 2 * Reply.ELEMENT_BYTES);
+    }
+}
