@@ -41,6 +41,7 @@ import io.embeddedcluster.internal.zookeeper.server.OrphanedSessions;
 import io.embeddedcluster.internal.zookeeper.server.ReadOnlyMode;
 import io.embeddedcluster.internal.zookeeper.server.ServerContext;
 import io.embeddedcluster.internal.zookeeper.server.SessionControl;
+import io.embeddedcluster.internal.zookeeper.server.TreeLimit;
 import io.embeddedcluster.internal.zookeeper.session.ServerSession;
 import io.embeddedcluster.internal.zookeeper.session.SessionExpiry;
 import io.embeddedcluster.internal.zookeeper.tree.TreeChange;
@@ -125,7 +126,13 @@ public final class QuorumServer {
                 host, spec.config(), statistics, new OrphanedSessions(host, service, spec.endsOrphansEarly()));
         this.readOnly = new ReadOnlyMode(spec, host, service, state, connections);
         this.protocol = new ClientProtocol(
-                new ServerContext(host, service, state, handlers, connections.watches()),
+                new ServerContext(
+                        host,
+                        service,
+                        state,
+                        handlers,
+                        connections.watches(),
+                        new TreeLimit(host, spec.members().size())),
                 new FourLetterWords(
                         new OperatorView(spec, host, state, service, connections, this),
                         spec.config().fourLetterWords(),

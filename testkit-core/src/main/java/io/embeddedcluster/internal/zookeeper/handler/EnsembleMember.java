@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper.handler;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +31,10 @@ public record EnsembleMember(
         boolean isObserver,
         @Nullable String clientAddress) {
 
+    /** The highest number of a server. A {@code reconfig} with a higher number gets BAD_ARGUMENTS. */
+    @Limit("ZooKeeper")
     private static final int MAX_ID = 254;
+
     private static final int MAX_PORT = 0xffff;
     private static final int FIRST_PEER_PORT = 2888;
     private static final int FIRST_ELECTION_PORT = 3888;

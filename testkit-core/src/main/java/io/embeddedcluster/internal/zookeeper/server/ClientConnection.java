@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
 
+    /** A client can send a thousand writes of 1 MB at once. They would fill the heap before the log has applied them. */
+    private static final int MOST_WRITING_BYTES = 1 << 20;
+
     private final Host host;
     private final QuorumConfig config;
     private final ClientGate gate;
@@ -57,6 +60,7 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
     private ConnectionState state = new ConnectionState.New();
     private Runnable whenDisconnected = () -> {};
     private long lastActiveNanos;
+    private long writingBytes;
     private boolean tooManyRequests;
     private boolean slowReader;
 
@@ -226,13 +230,21 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         }
     }
 
-    /** Stops reading while too many requests have no reply, until half of them have one. */
+    /** Counts the bytes of a write that goes into the log. A negative number means that the write is applied. */
+    void writing(int bytes) {
+        writingBytes += bytes;
+    }
+
+    /** Stops reading while too many requests have no reply, until half of them have one. Long writes stop it too, until they are applied. */
     void limitRequests() {
         int limit = config.maxOutstanding();
-        if (!tooManyRequests && requests.size() >= limit) {
+        if (!tooManyRequests && (requests.size() >= limit || writingBytes > MOST_WRITING_BYTES)) {
             tooManyRequests = true;
             gate.reading(false);
-        } else if (tooManyRequests && !isClosed() && requests.size() <= limit / 2) {
+        } else if (tooManyRequests
+                && !isClosed()
+                && requests.size() <= limit / 2
+                && writingBytes <= MOST_WRITING_BYTES) {
             tooManyRequests = false;
             gate.reading(!slowReader);
             host.execute(this::handleFrames);

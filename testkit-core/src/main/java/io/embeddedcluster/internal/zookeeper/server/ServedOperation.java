@@ -63,6 +63,7 @@ final class ServedOperation extends ClientPassage {
     private final int xid;
     private final OpCode op;
     private final JuteReader body;
+    private final int bodyBytes;
     private String path = "";
     private boolean twice;
 
@@ -74,6 +75,7 @@ final class ServedOperation extends ClientPassage {
         this.xid = xid;
         this.op = op;
         this.body = body;
+        this.bodyBytes = body.remaining();
     }
 
     /** Asks the rules of the edge, and serves the operation if they let it pass. */
@@ -186,7 +188,14 @@ final class ServedOperation extends ClientPassage {
             case CLOSE_SESSION -> new Command.CloseSession(session);
             case SYNC -> new Command.Sync(session, PathRequest.read(op, body).path());
             case RECONFIG -> new Command.Reconfigure(session, ids, ReconfigRequest.read(body));
-            default -> new Command.Write(session, ids, request());
+            default -> {
+                ZkRequest request = request();
+                yield !client.isInternal()
+                                && server.treeLimit()
+                                        .refuses(request, server.state().tree())
+                        ? new Command.Refuse(session, ZkErrorCode.QUOTA_EXCEEDED)
+                        : new Command.Write(session, ids, request);
+            }
         };
     }
 
@@ -232,12 +241,14 @@ final class ServedOperation extends ClientPassage {
     /** Adds the operation to the queue. {@code submit} puts it into the log, and passes its result to the consumer. */
     private void answerFromLog(Consumer<Consumer<WriteResult>> submit) {
         PendingReply pending = PendingReply.fromLog(xid, op, startedMillis()).about(path);
+        client.writing(bodyBytes);
         client.requests().add(pending);
         if (twice) {
             submit.accept(firstResult -> {});
         }
         submit.accept(result -> {
             client.observer().applied(xid, server.state().lastZxid());
+            client.writing(-bodyBytes);
             pending.written(result);
             client.requests().answer();
         });

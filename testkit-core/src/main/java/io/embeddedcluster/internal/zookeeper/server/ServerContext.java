@@ -13,6 +13,12 @@ import io.embeddedcluster.internal.zookeeper.watch.Watches;
  * @param state the state that this server has applied
  * @param handlers the handlers of reads and writes
  * @param watches the watches of the clients that are connected to this server
+ * @param treeLimit refuses the writes that would fill the heap
  */
 public record ServerContext(
-        Host host, ClientService service, ReplicatedState state, Handlers handlers, Watches watches) {}
+        Host host,
+        ClientService service,
+        ReplicatedState state,
+        Handlers handlers,
+        Watches watches,
+        TreeLimit treeLimit) {}

@@ -113,12 +113,14 @@ public final class TreeTransaction {
         node.mzxid = zxid;
         node.mtime = timeMillis;
         node.version++;
+        tree.resized(path, node);
         tree.changed(path);
         undo.push(() -> {
             node.data = oldData;
             node.mzxid = oldMzxid;
             node.mtime = oldMtime;
             node.version--;
+            tree.resized(path, node);
         });
         updateUsage(path, node.dataLength() - oldLength, 0);
         changes.add(new TreeChange(TreeChange.Kind.DATA_CHANGED, path, node.acl, List.of(), zxid));
@@ -148,10 +150,12 @@ public final class TreeTransaction {
         List<Acl> oldAcl = node.acl;
         node.acl = List.copyOf(acl);
         node.aversion++;
+        tree.resized(path, node);
         tree.changed(path);
         undo.push(() -> {
             node.acl = oldAcl;
             node.aversion--;
+            tree.resized(path, node);
         });
         return node;
     }

@@ -36,6 +36,9 @@ public final class Znode {
     /** The part of the tree's digest for this znode. */
     long digest;
 
+    /** The part of the tree's content for this znode, in bytes. */
+    long contentBytes;
+
     /** Most znodes have no children and share this empty set. */
     private NavigableSet<String> children = Collections.emptyNavigableSet();
 
@@ -64,6 +67,15 @@ public final class Znode {
     /** {@return the length of the data in bytes} */
     public int dataLength() {
         return data == null ? 0 : data.length;
+    }
+
+    /** {@return about the length of an ACL on the wire} */
+    public static long bytesOf(List<Acl> acl) {
+        long bytes = 0;
+        for (Acl entry : acl) {
+            bytes += 3 * Integer.BYTES + entry.scheme().length() + entry.id().length();
+        }
+        return bytes;
     }
 
     public List<Acl> acl() {

@@ -47,6 +47,7 @@ public final class ZnodeTree {
     private final Set<String> undigested = new LinkedHashSet<>();
     private byte[] config;
     private long digest;
+    private long contentBytes;
 
     private ZnodeTree(byte[] config) {
         this.config = config;
@@ -109,6 +110,18 @@ public final class ZnodeTree {
     /** {@return the number of znodes, including the root} */
     public int size() {
         return nodes.size();
+    }
+
+    /** {@return about the length of all paths, data and ACLs} */
+    public long contentBytes() {
+        return contentBytes;
+    }
+
+    /** Called when a znode is new, or when its data or its ACL has changed. */
+    void resized(String path, Znode node) {
+        contentBytes -= node.contentBytes;
+        node.contentBytes = (long) path.length() + node.dataLength() + Znode.bytesOf(node.acl);
+        contentBytes += node.contentBytes;
     }
 
     /** {@return the paths of a session's ephemeral znodes, in the order in which ZooKeeper lists and deletes them; a copy} */
@@ -283,6 +296,7 @@ public final class ZnodeTree {
 
     void put(String path, Znode node) {
         nodes.put(path, node);
+        resized(path, node);
         changed(path);
         if (!path.equals(ZnodePath.ROOT)) {
             changed(ZnodePath.parentOf(path));
@@ -299,6 +313,8 @@ public final class ZnodeTree {
         nodes.remove(path);
         digest -= node.digest;
         node.digest = 0;
+        contentBytes -= node.contentBytes;
+        node.contentBytes = 0;
         changed(ZnodePath.parentOf(path));
         existing(ZnodePath.parentOf(path)).removeChild(ZnodePath.nameOf(path));
         containersAndTtlNodes.remove(path);

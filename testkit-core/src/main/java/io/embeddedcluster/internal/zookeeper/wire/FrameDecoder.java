@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FrameDecoder {
 
-    /** ZooKeeper's default for {@code jute.maxbuffer}: one byte less than 1 MiB. */
+    /**
+     * The length of one request, unless {@code jute.maxbuffer} names another length. A request may never exceed an eighth of the heap. As in
+     * ZooKeeper, the server closes the connection of a longer request, and the session lives on.
+     */
+    @Limit("ZooKeeper")
     public static final int DEFAULT_LIMIT_BYTES = 0xfffff;
 
     private static final int LENGTH_BYTES = Integer.BYTES;
