@@ -8,7 +8,9 @@ import io.embeddedcluster.internal.kafka.znode.ZnodeOutcome;
 import io.embeddedcluster.internal.kafka.znode.ZnodePaths;
 import io.embeddedcluster.internal.kafka.znode.ZnodeStore;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -101,11 +103,17 @@ public final class QuotaStore implements ZnodeStore.Listener {
     }
 
     private void journal(List<Quota> before, List<Quota> after) {
-        before.stream()
-                .filter(quota -> !after.contains(quota))
+        int same = 0;
+        while (same < Math.min(before.size(), after.size()) && before.get(same).equals(after.get(same))) {
+            same++;
+        }
+        Set<Quota> was = new LinkedHashSet<>(before.subList(same, before.size()));
+        Set<Quota> now = new LinkedHashSet<>(after.subList(same, after.size()));
+        was.stream()
+                .filter(quota -> !now.contains(quota))
                 .forEach(quota -> host.journal().record("quota-removed", quota.toString()));
-        after.stream()
-                .filter(quota -> !before.contains(quota))
+        now.stream()
+                .filter(quota -> !was.contains(quota))
                 .forEach(quota -> host.journal().record("quota-set", quota.toString()));
     }
 }

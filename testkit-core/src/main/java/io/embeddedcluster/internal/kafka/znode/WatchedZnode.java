@@ -30,12 +30,18 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
     /** An attempt fails only if another change succeeds at the same time. */
     private static final int ATTEMPTS = 1_000;
 
+    private static final String EMPTY_ARRAY = "[]";
+
     private final Host host;
     private final ZnodeStore tree;
     private final String path;
     private final Format<T> format;
     private final Runnable whenRead;
     private List<T> content = List.of();
+
+    /** The JSON array from which the content comes. */
+    private String contentText = EMPTY_ARRAY;
+
     private boolean isLoaded;
 
     /**
@@ -87,7 +93,7 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
                 return;
             }
             try {
-                content = read.isOk() ? parse(read.value().text()) : List.of();
+                take(read.isOk() ? read.value().text() : EMPTY_ARRAY);
             } catch (JsonParseException | IllegalStateException | IllegalArgumentException malformed) {
                 host.journal().record("znode-malformed", "path=" + path + " " + malformed.getMessage());
                 callback.accept(Optional.empty());
@@ -99,8 +105,19 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
         });
     }
 
-    private List<T> parse(String text) {
-        List<T> elements = new ArrayList<>();
+    /** Most changes only add elements at the end, so this method does not parse the known elements again. */
+    private void take(String text) {
+        int end = contentText.length() - 1;
+        if (contentText.endsWith("}]") && text.startsWith(",{", end) && text.regionMatches(0, contentText, 0, end)) {
+            content = parse(content, "[" + text.substring(end + 1));
+        } else if (!text.equals(contentText)) {
+            content = parse(List.of(), text);
+        }
+        contentText = text;
+    }
+
+    private List<T> parse(List<T> first, String text) {
+        List<T> elements = new ArrayList<>(first);
         for (JsonElement each : JsonParser.parseString(text).getAsJsonArray()) {
             elements.add(format.read(name -> field(each.getAsJsonObject(), name)));
         }
@@ -138,7 +155,7 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
                 return;
             }
             List<T> next = List.copyOf(change.apply(before));
-            String text = text(next);
+            String text = changedText(next);
             if (next.equals(before)) {
                 callback.accept(ApiError.NONE, before);
             } else if (StoredZnode.bytes(text).length > MAX_BYTES) {
@@ -151,6 +168,7 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
                             || written.outcome() == ZnodeOutcome.NODE_EXISTS;
                     if (written.isOk()) {
                         content = next; // ZooKeeper answers in order, so no read has returned a newer version yet
+                        contentText = text;
                         callback.accept(ApiError.NONE, before);
                     } else if (isOvertaken && attemptsLeft > 1) {
                         attempt(change, attemptsLeft - 1, callback);
@@ -160,6 +178,17 @@ public final class WatchedZnode<T> implements ZnodeStore.Listener {
                 });
             }
         });
+    }
+
+    /** Returns the JSON array of the next content. It keeps the text of the known elements if the change only adds elements at the end. */
+    private String changedText(List<T> next) {
+        if (contentText.endsWith("}]")
+                && next.size() > content.size()
+                && next.subList(0, content.size()).equals(content)) {
+            return contentText.substring(0, contentText.length() - 1) + ","
+                    + text(next.subList(content.size(), next.size())).substring(1);
+        }
+        return text(next);
     }
 
     private String text(List<T> elements) {
