@@ -3,6 +3,7 @@ package io.embeddedcluster;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.kafka.GroupState;
 import io.embeddedcluster.internal.engine.kafka.KafkaEngine;
+import io.embeddedcluster.internal.engine.kafka.ReplicaPosition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,13 +54,14 @@ final class GroupViews {
         return engine.groups()
                 .group(groupId)
                 .filter(group -> !group.isShareGroup())
-                .map(this::view);
+                .map(group -> view(group, new Lags()));
     }
 
     List<GroupView> all() {
+        Lags lags = new Lags();
         return engine.groups().groups().stream()
                 .filter(group -> !group.isShareGroup())
-                .map(this::view)
+                .map(group -> view(group, lags))
                 .toList();
     }
 
@@ -100,18 +102,16 @@ final class GroupViews {
                 : Optional.empty();
     }
 
-    private GroupView view(GroupState group) {
+    private GroupView view(GroupState group, Lags lags) {
         TreeMap<String, GroupView.Partition> partitions = new TreeMap<>();
-        TreeMap<String, Optional<TopicView>> topics = new TreeMap<>();
         group.committed()
                 .forEach(each -> partitions.put(
                         each.topic() + "-" + each.partition(),
-                        read(topics, each.topic(), each.partition(), each.offset())));
+                        lags.read(each.topic(), each.partition(), each.offset())));
         for (GroupState.Member member : group.members()) {
             for (GroupState.AssignedPartition each : member.assignment()) {
                 partitions.computeIfAbsent(
-                        each.topic() + "-" + each.partition(),
-                        name -> read(topics, each.topic(), each.partition(), -1));
+                        each.topic() + "-" + each.partition(), name -> lags.read(each.topic(), each.partition(), -1));
             }
         }
         return new GroupView(
@@ -135,20 +135,32 @@ final class GroupViews {
                         .toList());
     }
 
-    /** @param topics the topics that were already read; the key is the name. So this class asks each broker only once per topic */
-    private GroupView.Partition read(
-            Map<String, Optional<TopicView>> topics, String topic, int partition, long offset) {
-        Optional<PartitionView> known = topics.computeIfAbsent(topic, cluster.topicViews()::find)
-                .filter(view -> partition < view.partitions().size())
-                .map(view -> view.partition(partition));
-        if (known.isEmpty()) {
-            return new GroupView.Partition(topic, partition, offset, 0); // it was deleted, and there is nothing to read
+    /** Finds the lags of partitions. It asks each broker for a topic only at the first partition of this topic. */
+    private final class Lags {
+
+        private final Map<String, Optional<TopicView>> topics = new TreeMap<>();
+        private final Map<Integer, Map<String, Map<Integer, ReplicaPosition>>> positionsByBroker = new TreeMap<>();
+
+        GroupView.Partition read(String topic, int partition, long offset) {
+            Optional<PartitionView> known = topics.computeIfAbsent(topic, cluster.topicViews()::find)
+                    .filter(view -> partition < view.partitions().size())
+                    .map(view -> view.partition(partition));
+            if (known.isEmpty()) {
+                return new GroupView.Partition(
+                        topic, partition, offset, 0); // it was deleted, and there is nothing to read
+            }
+            long lag = known.get()
+                    .livingLeader()
+                    .map(leader -> positions(leader.broker(), topic).get(partition))
+                    .map(leader -> Math.max(0, leader.promisedEnd() - Math.max(leader.logStartOffset(), offset)))
+                    .orElse(GroupView.UNKNOWN);
+            return new GroupView.Partition(topic, partition, offset, lag);
         }
-        long lag = known.get()
-                .livingLeader()
-                .map(leader -> engine.topics().replicas(leader.broker(), topic).get(partition))
-                .map(leader -> Math.max(0, leader.promisedEnd() - Math.max(leader.logStartOffset(), offset)))
-                .orElse(GroupView.UNKNOWN);
-        return new GroupView.Partition(topic, partition, offset, lag);
+
+        private Map<Integer, ReplicaPosition> positions(int broker, String topic) {
+            return positionsByBroker
+                    .computeIfAbsent(broker, _ -> new TreeMap<>())
+                    .computeIfAbsent(topic, _ -> engine.topics().replicas(broker, topic));
+        }
     }
 }

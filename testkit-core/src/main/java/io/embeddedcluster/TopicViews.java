@@ -34,7 +34,7 @@ final class TopicViews {
     Optional<TopicView> find(String name) {
         engine.require(EngineCapability.METADATA, "topic " + name);
         Map<Integer, SortedMap<Integer, ReplicaPosition>> positions = positions(name);
-        return Optional.ofNullable(known().get(name)).map(topic -> view(topic, positions));
+        return engine.topics().topic(name).map(topic -> view(topic, positions));
     }
 
     /** As {@link Cluster#topic}. */
@@ -62,6 +62,16 @@ final class TopicViews {
 
     /** Returns the leader of a partition, or throws an exception that shows why there is none. */
     Broker leaderOf(String topic, int partition) {
+        KafkaFaults.requireBrokers(engine);
+        engine.requireOpen(EngineCapability.METADATA, "topic " + topic);
+        return engine.topics()
+                .leader(topic, partition)
+                .map(cluster::broker)
+                .orElseGet(() -> leaderInView(topic, partition));
+    }
+
+    /** The view of the whole topic costs more, but it has the reason why there is no leader. */
+    private Broker leaderInView(String topic, int partition) {
         PartitionView view = cluster.topic(topic).partition(partition);
         if (view.leader().isEmpty()) {
             throw cluster.failure("partition " + topic + "-" + partition + " has no leader: isr=" + view.isr() + " elr="

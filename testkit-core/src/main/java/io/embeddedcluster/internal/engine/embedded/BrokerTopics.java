@@ -36,6 +36,20 @@ final class BrokerTopics implements Topics {
         return running.image().map(BrokerTopics::metadata);
     }
 
+    @Override
+    public Optional<ClusterMetadata.Topic> topic(String name) {
+        return running.image().flatMap(image -> image.topic(name).map(topic -> topic(topic, image)));
+    }
+
+    @Override
+    public Optional<Integer> leader(String topic, int partition) {
+        return running.image()
+                .flatMap(image -> image.topic(topic))
+                .flatMap(known -> known.partition(partition))
+                .filter(PartitionImage::hasLeader)
+                .map(PartitionImage::leader);
+    }
+
     private static ClusterMetadata metadata(MetadataImage image) {
         TreeMap<String, ClusterMetadata.Topic> topics = new TreeMap<>();
         image.topics().forEach((name, topic) -> topics.put(name, topic(topic, image)));

@@ -10,6 +10,20 @@ public interface Topics {
     /** {@return the newest metadata that a broker has; empty if no broker answers} */
     Optional<ClusterMetadata> metadata();
 
+    /** {@return a topic of the newest metadata; empty if there is no such topic, or if no broker answers} */
+    default Optional<ClusterMetadata.Topic> topic(String name) {
+        return metadata().map(metadata -> metadata.topics().get(name));
+    }
+
+    /** {@return the node id of a partition's leader in the newest metadata; empty if there is no such partition, leader or metadata} */
+    default Optional<Integer> leader(String topic, int partition) {
+        return topic(topic).stream()
+                .flatMap(known -> known.partitions().stream())
+                .filter(each -> each.number() == partition)
+                .flatMap(each -> each.leader().stream().boxed())
+                .findFirst();
+    }
+
     /** {@return whether this broker answers, and has registered since its last start} */
     boolean isRegistered(int broker);
 

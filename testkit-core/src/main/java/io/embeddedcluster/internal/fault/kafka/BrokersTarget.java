@@ -15,8 +15,11 @@ import io.embeddedcluster.internal.fault.ActiveFaults;
 import io.embeddedcluster.internal.fault.RequestChoice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /** Aims the faults of a schedule at brokers and their quorum. */
@@ -114,17 +117,18 @@ final class BrokersTarget extends KafkaTarget {
 
     /** {@return whether each partition has a leader that has taken up its role, and all replicas are in sync} */
     private boolean isWhole(Topic topic) {
+        Map<Integer, Map<Integer, ReplicaPosition>> known = new TreeMap<>();
+        IntFunction<Map<Integer, ReplicaPosition>> positions =
+                broker -> known.computeIfAbsent(broker, _ -> kafka.topics().replicas(broker, topic.name()));
         return topic.partitions().stream()
                 .allMatch(partition ->
-                        partition.isr().size() == partition.replicas().size()
-                                && leads(partition.leader(), topic.name(), partition));
+                        partition.isr().size() == partition.replicas().size() && isLed(partition, positions));
     }
 
-    private boolean leads(OptionalInt broker, String topic, Partition partition) {
+    private static boolean isLed(Partition partition, IntFunction<Map<Integer, ReplicaPosition>> positions) {
+        OptionalInt broker = partition.leader();
         return broker.isPresent()
-                && Optional.ofNullable(kafka.topics()
-                                .replicas(broker.getAsInt(), topic)
-                                .get(partition.number()))
+                && Optional.ofNullable(positions.apply(broker.getAsInt()).get(partition.number()))
                         .map(ReplicaPosition::leads)
                         .filter(epoch -> epoch.orElse(-1) >= partition.leaderEpoch())
                         .isPresent();
