@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
+import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
 import io.embeddedcluster.internal.kafka.znode.MetadataWatcher;
@@ -16,7 +17,9 @@ import io.embeddedcluster.internal.kafka.znode.ZnodeStore;
 import io.embeddedcluster.internal.observer.NodeObserver;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -48,6 +51,9 @@ final class ActiveController {
     /** The last image in which the controller had nothing to change. */
     private MetadataImage settled = MetadataImage.EMPTY;
 
+    /** The settings with which the controller had nothing to change. */
+    private BrokerConfig settledConfig;
+
     private boolean hasEnded;
     private boolean isWriting;
     private int conflicts;
@@ -66,6 +72,7 @@ final class ActiveController {
         this.tree = tree;
         this.watcher = watcher;
         this.config = config;
+        this.settledConfig = config.get();
         this.rules = rules;
         this.controller = controller;
         this.term = term;
@@ -102,16 +109,19 @@ final class ActiveController {
         assignTopicIds(image);
         deletion.run(image, config.get().isDeleteTopicEnabled(), controller::write, controller::actWhenCaughtUp);
         controller.reassignments().run(image);
+        Map<TopicPartition, ElectionType> elections = controller.elections().wanted(image);
         PartitionPlan plan = PartitionPlan.of(
                 image,
+                elections.isEmpty() ? unsettledTopics(image) : image.topics().values(),
                 config.get(),
                 rules,
                 preferredLeaders.isDue() && config.get().isAutoLeaderRebalanceEnabled(),
                 uncleanLeaders.isDue() ? MetadataImage.EMPTY : settled,
-                controller.elections().wanted(image));
+                elections);
         if (plan.isEmpty()) {
             conflicts = 0;
             settled = image;
+            settledConfig = config.get();
             preferredLeaders.done();
             uncleanLeaders.done();
             return;
@@ -122,6 +132,19 @@ final class ActiveController {
         for (List<ZnodeChange> changes : combine(plan.changes(image, term.epoch(), withParents))) {
             batch.send(changes);
         }
+    }
+
+    /** Returns the topics that may differ from the rules. If nothing else has changed, a settled topic stays settled until it changes. */
+    private Collection<TopicImage> unsettledTopics(MetadataImage image) {
+        if (preferredLeaders.hasIntervalEnded()
+                || uncleanLeaders.hasIntervalEnded()
+                || !image.brokers().equals(settled.brokers())
+                || !config.get().equals(settledConfig)) {
+            return image.topics().values();
+        }
+        Set<String> names = image.topicsChangedSince(settled);
+        names.addAll(settled.topicsToDelete()); // the plan has left them out, and their marks may be gone
+        return names.stream().flatMap(name -> image.topic(name).stream()).toList();
     }
 
     /**
@@ -145,6 +168,9 @@ final class ActiveController {
 
     /** Topics that an old tool has created have no id. As in Kafka, the controller gives them one. */
     private void assignTopicIds(MetadataImage image) {
+        if (image.topicsById().size() == image.topics().size()) {
+            return;
+        }
         image.topics().values().stream()
                 .filter(topic -> topic.topicId().equals(Uuid.ZERO))
                 .map(TopicImage::name)

@@ -31,6 +31,11 @@ final class ElectionCheck {
         return isDue;
     }
 
+    /** {@return whether an interval has ended, so that a partition can need an election although it has not changed} */
+    boolean hasIntervalEnded() {
+        return isDue && !interval.isZero();
+    }
+
     /** The controller has held all elections of this kind. */
     void done() {
         isDue = interval.isZero();

@@ -4,12 +4,14 @@ import io.embeddedcluster.internal.judge.promise.UncleanLeaderElected;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
 import io.embeddedcluster.internal.kafka.rules.BrokerRules;
 import io.embeddedcluster.internal.kafka.znode.ZnodeChange;
 import io.embeddedcluster.internal.kafka.znode.ZnodeJson;
 import io.embeddedcluster.internal.kafka.znode.ZnodePaths;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted, Set<Topic
     /**
      * Compares the image with the rules, except for topics that are being deleted.
      *
+     * @param topics the topics of the image that may differ from the rules
      * @param isPreferredRestored whether preferred leaders become leaders again
      * @param settled an earlier image. A partition waits for its unclean election if it also had no leader in that image, and none of its
      *     replicas has come back since
@@ -36,6 +39,7 @@ record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted, Set<Topic
      */
     static PartitionPlan of(
             MetadataImage image,
+            Collection<TopicImage> topics,
             BrokerConfig config,
             BrokerRules rules,
             boolean isPreferredRestored,
@@ -43,7 +47,7 @@ record PartitionPlan(SortedMap<TopicPartition, PartitionImage> wanted, Set<Topic
             Map<TopicPartition, ElectionType> elections) {
         SortedMap<TopicPartition, PartitionImage> wanted = new TreeMap<>();
         Set<TopicPartition> forbidden = new TreeSet<>();
-        image.topics().values().stream()
+        topics.stream()
                 .filter(topic -> !image.topicsToDelete().contains(topic.name()))
                 .forEach(topic -> {
                     ElectionSettings usual = ElectionSettings.of(topic, config, isPreferredRestored);

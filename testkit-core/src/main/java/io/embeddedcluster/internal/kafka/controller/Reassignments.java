@@ -43,6 +43,11 @@ public final class Reassignments {
     /** The topics for which the end of a reassignment is being written. */
     private final Set<String> completing = new TreeSet<>();
 
+    /** The topics that have a reassignment in the image {@link #seen}. */
+    private final Set<String> reassigning = new TreeSet<>();
+
+    private MetadataImage seen = MetadataImage.EMPTY;
+
     Reassignments(
             Timers timers,
             Controller controller,
@@ -150,10 +155,20 @@ public final class Reassignments {
 
     /** Ends each reassignment whose new replicas are all in sync, unless that is already being written. */
     void run(MetadataImage image) {
-        for (TopicImage topic : image.topics().values()) {
-            String name = topic.name();
+        for (String name : image.topicsChangedSince(seen)) {
+            if (image.topic(name)
+                    .filter(topic -> topic.partitions().stream()
+                            .anyMatch(partition -> partition.reassignment().isUnderWay()))
+                    .isPresent()) {
+                reassigning.add(name);
+            } else {
+                reassigning.remove(name);
+            }
+        }
+        seen = image;
+        for (String name : List.copyOf(reassigning)) {
             if (!image.topicsToDelete().contains(name)
-                    && !completed(image, topic).isEmpty()
+                    && !completed(image, image.topic(name).orElseThrow()).isEmpty()
                     && completing.add(name)) {
                 writer.change(
                         name,

@@ -270,7 +270,7 @@ public final class TopicAdmin {
                 new TreeSet<>(),
                 now.topicDeletions());
         List<ZnodeChange> changes = new ArrayList<>();
-        PartitionPlan.of(image, config.get(), brokerRules, false, MetadataImage.EMPTY, Map.of())
+        PartitionPlan.of(image, List.of(born), config.get(), brokerRules, false, MetadataImage.EMPTY, Map.of())
                 .changes(image, controller.epoch(), Set.of())
                 .forEach(changes::addAll);
         return changes;

@@ -46,6 +46,9 @@ final class TopicDeletion {
      * @param whenChanged runs after each topic, whether it was deleted or not
      */
     void run(MetadataImage image, boolean isEnabled, Writer writer, Runnable whenChanged) {
+        if (!ordered.isEmpty()) {
+            image.topicDeletions().recent().forEach(ordered::remove); // or else old ids would later displace newer ones
+        }
         for (String topic : image.topicsToDelete()) {
             if (underWay.add(topic)) {
                 Runnable whenDone = () -> {

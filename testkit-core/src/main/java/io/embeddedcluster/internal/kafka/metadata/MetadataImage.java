@@ -51,9 +51,9 @@ public record MetadataImage(
 
     public MetadataImage {
         brokers = Collections.unmodifiableSortedMap(new TreeMap<>(brokers));
-        topics = Collections.unmodifiableSortedMap(new TreeMap<>(topics));
+        topics = SharedMap.copyOf(topics);
         topicsToDelete = Collections.unmodifiableSortedSet(new TreeSet<>(topicsToDelete));
-        topicsById = Collections.unmodifiableSortedMap(new TreeMap<>(topicsById));
+        topicsById = SharedMap.copyOf(topicsById);
     }
 
     /** Returns an image, with the index by topic id that follows from the topics. */
@@ -82,6 +82,11 @@ public record MetadataImage(
                 topicsToDelete,
                 topicDeletions,
                 byId);
+    }
+
+    /** {@return the names of the topics that are new, changed or gone since the earlier image; unchanged topics cost no time} */
+    public SortedSet<String> topicsChangedSince(MetadataImage earlier) {
+        return SharedMap.copyOf(topics).changedSince(SharedMap.copyOf(earlier.topics));
     }
 
     /** {@return whether there is a controller} */

@@ -23,6 +23,7 @@ import io.embeddedcluster.internal.observer.NodeObserver;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,6 +72,11 @@ public final class HostedReplicas {
     private final StrayLogs unassigned;
     private final NodeObserver observer;
     private final PeriodicTasks tasks;
+    /** The replicas whose logs are deleted, but whose high watermarks the checkpoint file may still have. */
+    private final Set<TopicPartition> deletedSinceCheckpoint = new TreeSet<>();
+
+    private MetadataImage applied = MetadataImage.EMPTY;
+    private BrokerConfig appliedConfig;
     private boolean started;
     private boolean stopped;
 
@@ -95,6 +101,7 @@ public final class HostedReplicas {
         this.observer = observer;
         this.nodeId = nodeId;
         this.brokerConfig = brokerConfig;
+        this.appliedConfig = brokerConfig.get();
         this.rules = rules;
         this.image = image;
         this.delayed = delayed;
@@ -154,8 +161,13 @@ public final class HostedReplicas {
 
     /** {@return the status of the hosted replicas of a topic, sorted by partition} */
     public List<ReplicaStatus> views(String topic) {
-        return views(hosted.values().stream()
-                .filter(replica -> replica.topicPartition().topic().equals(topic)));
+        return views(replicasOf(topic));
+    }
+
+    private Stream<HostedReplica> replicasOf(String topic) {
+        return applied.topic(topic).stream()
+                .flatMap(known -> known.partitions().stream())
+                .flatMap(partition -> Stream.ofNullable(hosted.get(new TopicPartition(topic, partition.partition()))));
     }
 
     private static List<ReplicaStatus> views(Stream<HostedReplica> some) {
@@ -202,17 +214,24 @@ public final class HostedReplicas {
         return new Lookup(null, isKnown ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
-    /** Applies new metadata to all replicas. */
+    /** Applies new metadata to the replicas. It visits only the changed topics, unless the brokers or the settings have changed. */
     public void apply(MetadataImage newest) {
         if (stopped) {
             return;
         }
         beginTasks();
-        dropUnassigned(newest);
+        Set<String> changed = newest.topicsChangedSince(applied);
+        dropUnassigned(changed, newest);
+        Collection<TopicImage> topics = newest.brokers().equals(applied.brokers())
+                        && brokerConfig.get().equals(appliedConfig)
+                ? changed.stream().flatMap(name -> newest.topic(name).stream()).toList()
+                : newest.topics().values();
+        applied = newest;
+        appliedConfig = brokerConfig.get();
         Set<Integer> eligible = new TreeSet<>(newest.brokers().keySet());
         eligible.removeIf(id -> !newest.isEligibleForIsr(id));
-        settings.keySet().retainAll(newest.topics().keySet());
-        for (TopicImage topic : newest.topics().values()) {
+        changed.stream().filter(name -> newest.topic(name).isEmpty()).forEach(settings::remove);
+        for (TopicImage topic : topics) {
             TopicSettings ofTopic = settings(topic);
             for (PartitionImage partition : topic.partitions()) {
                 if (partition.isReplica(nodeId) && partition.hasState()) {
@@ -265,8 +284,11 @@ public final class HostedReplicas {
             TopicPartition topicPartition, TopicImage topic, PartitionImage partition, TopicSettings ofTopic) {
         unassigned.remove(topicPartition);
         Long highWatermark = checkpointed.remove(topicPartition);
-        if (highWatermark != null
-                && logs.topicId(topicPartition).filter(topic.topicId()::equals).isEmpty()) {
+        if (deletedSinceCheckpoint.contains(topicPartition)
+                || (highWatermark != null
+                        && logs.topicId(topicPartition)
+                                .filter(topic.topicId()::equals)
+                                .isEmpty())) {
             // This high watermark belongs to an earlier topic with the same name. The next start must not use it for
             // this topic.
             checkpointHighWatermarks();
@@ -278,17 +300,17 @@ public final class HostedReplicas {
         return new HostedReplica(topicPartition, topic.topicId(), log, replica, partition, ofTopic);
     }
 
-    private void dropUnassigned(MetadataImage newest) {
+    private void dropUnassigned(Set<String> changedTopics, MetadataImage newest) {
         SortedMap<TopicPartition, Uuid> gone = unassigned.leftByAnEarlierRun(newest);
-        hosted.forEach((topicPartition, replica) -> {
-            if (!unassigned.isAssigned(topicPartition, replica.topicId(), newest)) {
-                gone.put(topicPartition, replica.topicId());
-            }
-        });
+        changedTopics.stream()
+                .flatMap(this::replicasOf)
+                .filter(replica -> !unassigned.isAssigned(replica.topicPartition(), replica.topicId(), newest))
+                .forEach(replica -> gone.put(replica.topicPartition(), replica.topicId()));
         gone.keySet().forEach(this::drop);
         SortedSet<TopicPartition> deleted = unassigned.add(gone, newest);
         checkpointed.keySet().removeAll(deleted);
-        if (!gone.isEmpty() || !deleted.isEmpty()) {
+        deletedSinceCheckpoint.addAll(deleted);
+        if (!deleted.containsAll(gone.keySet())) {
             checkpointHighWatermarks();
         }
     }
@@ -356,6 +378,7 @@ public final class HostedReplicas {
         SortedMap<TopicPartition, Long> all = new TreeMap<>(checkpointed);
         hosted.forEach((key, replica) -> all.put(key, replica.replica().highWatermark()));
         checkpoint.write(all);
+        deletedSinceCheckpoint.clear();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.kafka.metadata.DynamicConfigs;
 import io.embeddedcluster.internal.kafka.metadata.EligibleLeaders;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.metadata.SharedMap;
 import io.embeddedcluster.internal.kafka.metadata.TopicDeletions;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.Uuid;
@@ -39,6 +40,12 @@ final class ZnodeSnapshot {
     private final SortedSet<String> topicsToDelete = new TreeSet<>();
     private final SortedSet<Integer> unregistered = new TreeSet<>();
     private TopicDeletions topicDeletions = TopicDeletions.NONE;
+
+    /** The topics whose znodes have changed since the last image. */
+    private final SortedSet<String> changedTopics = new TreeSet<>();
+
+    private SharedMap<String, TopicImage> images = SharedMap.empty();
+    private SharedMap<Uuid, String> namesById = SharedMap.empty();
 
     /** Returns whether the image depends on this znode. */
     static boolean isRelevant(String path) {
@@ -112,14 +119,10 @@ final class ZnodeSnapshot {
 
     /** Returns the metadata image. A partition's leader epoch is never lower than in the image before. */
     MetadataImage toImage(MetadataImage before) {
-        SortedMap<String, TopicImage> images = new TreeMap<>();
-        topics.forEach((name, znodes) -> {
-            TopicImage image = znodes.toImage(name, topicConfigs.getOrDefault(name, new TreeMap<>()), before);
-            if (image != null) {
-                images.put(name, image);
-            }
-        });
-        return MetadataImage.of(
+        changedTopics.forEach(this::removeImage); // first, because an id can move to another name
+        changedTopics.forEach(name -> addImage(name, before));
+        changedTopics.clear();
+        return new MetadataImage(
                 clusterId,
                 controllerId,
                 controllerEpoch,
@@ -127,7 +130,28 @@ final class ZnodeSnapshot {
                 images,
                 new DynamicConfigs(brokerConfigs, groupConfigs, clientMetricsConfigs),
                 topicsToDelete,
-                topicDeletions);
+                topicDeletions,
+                namesById);
+    }
+
+    private void removeImage(String name) {
+        TopicImage image = images.get(name);
+        if (image != null) {
+            images = images.without(name);
+            namesById = namesById.without(image.topicId());
+        }
+    }
+
+    private void addImage(String name, MetadataImage before) {
+        TopicZnodes znodes = topics.get(name);
+        TopicImage image =
+                znodes == null ? null : znodes.toImage(name, topicConfigs.getOrDefault(name, new TreeMap<>()), before);
+        if (image != null) {
+            images = images.with(name, image);
+            if (!image.topicId().equals(Uuid.ZERO)) {
+                namesById = namesById.with(image.topicId(), name);
+            }
+        }
     }
 
     private void put(ParsedPath parsed, @Nullable StoredZnode znode) {
@@ -147,6 +171,7 @@ final class ZnodeSnapshot {
             case TOPIC -> {
                 if (znode == null) {
                     topics.remove(parsed.name());
+                    changedTopics.add(parsed.name());
                 } else {
                     topic(parsed.name()).assign(ZnodeJson.topic(parsed.name(), znode));
                 }
@@ -160,9 +185,7 @@ final class ZnodeSnapshot {
             }
             case TOPIC_CONFIG -> {
                 putConfig(topicConfigs, parsed, znode);
-                if (topics.containsKey(parsed.name())) {
-                    topic(parsed.name()).invalidate();
-                }
+                changedTopics.add(parsed.name());
             }
             case BROKER_CONFIG -> putConfig(brokerConfigs, parsed, znode);
             case GROUP_CONFIG -> putConfig(groupConfigs, parsed, znode);
@@ -184,7 +207,9 @@ final class ZnodeSnapshot {
         }
     }
 
+    /** {@return the znodes of a topic, for a change} */
     private TopicZnodes topic(String name) {
+        changedTopics.add(name);
         return topics.computeIfAbsent(name, _ -> new TopicZnodes());
     }
 
@@ -280,7 +305,7 @@ final class ZnodeSnapshot {
         }
     }
 
-    /** The znodes of one topic, with their image until one of them changes. */
+    /** The znodes of one topic. */
     private static final class TopicZnodes {
 
         private static final int MAX_LATEST_TEXTS = 16;
@@ -292,11 +317,8 @@ final class ZnodeSnapshot {
         /** The latest partition states by their text. Most partitions of a topic share a few texts. */
         private final Map<String, PartitionImage> latestTexts = new LinkedHashMap<>();
 
-        private @Nullable TopicImage image;
-
         void assign(ZnodeJson.Assignment newAssignment) {
             assignment = newAssignment;
-            image = null;
         }
 
         void put(int partition, StoredZnode znode) {
@@ -314,23 +336,17 @@ final class ZnodeSnapshot {
 
         void put(int partition, PartitionImage state) {
             states.put(partition, state);
-            image = null;
         }
 
         void remove(int partition) {
             states.remove(partition);
-            image = null;
-        }
-
-        void invalidate() {
-            image = null;
         }
 
         /** Returns the image of the topic, or null if its assignment was not read yet. */
         @Nullable
         TopicImage toImage(String name, SortedMap<String, String> config, MetadataImage before) {
-            if (image != null || assignment == null) {
-                return image;
+            if (assignment == null) {
+                return null;
             }
             Uuid topicId = assignment.topicId();
             Optional<TopicImage> previous =
@@ -344,8 +360,7 @@ final class ZnodeSnapshot {
                         .map(earlier -> newer(earlier, now))
                         .orElse(now));
             });
-            image = new TopicImage(name, topicId, config, partitions);
-            return image;
+            return new TopicImage(name, topicId, config, partitions);
         }
 
         /**

@@ -30,7 +30,7 @@ class HighWatermarkCheckpointTest {
     private TopicDeletions deletions = TopicDeletions.NONE;
 
     @Test
-    void aDeletedTopicIsTakenOut() {
+    void aDeletedTopicIsTakenOutAtTheNextCheckpoint() {
         HostedReplicas replicas = HostedReplicasFixture.hosted(host, () -> image);
         apply(replicas, new Uuid(1, 1));
         host.advance(Duration.ofSeconds(6));
@@ -38,6 +38,20 @@ class HighWatermarkCheckpointTest {
 
         deletions = new TopicDeletions(1, List.of(new Uuid(1, 1)));
         apply(replicas, null);
+        host.advance(Duration.ofSeconds(6));
+
+        assertThat(checkpoint().read()).doesNotContainKey(PARTITION);
+    }
+
+    @Test
+    void aDeletedTopicIsTakenOutBeforeANewTopicGetsItsName() {
+        HostedReplicas replicas = HostedReplicasFixture.hosted(host, () -> image);
+        apply(replicas, new Uuid(1, 1));
+        host.advance(Duration.ofSeconds(6));
+        deletions = new TopicDeletions(1, List.of(new Uuid(1, 1)));
+        apply(replicas, null);
+
+        apply(replicas, new Uuid(2, 2));
 
         assertThat(checkpoint().read()).doesNotContainKey(PARTITION);
     }

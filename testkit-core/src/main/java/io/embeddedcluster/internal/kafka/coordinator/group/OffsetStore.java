@@ -6,7 +6,9 @@ import io.embeddedcluster.internal.kafka.metadata.TopicDeletions;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.model.Result;
 import io.embeddedcluster.internal.kafka.model.TopicPartition;
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -185,8 +187,12 @@ public final class OffsetStore {
 
     /** Deletes the offsets of deleted topics, so that they do not apply to later topics with the same names. */
     void deleteOffsetsOf(TopicDeletions deletions) {
+        if (offsets.groups().isEmpty()) {
+            return; // true for most shards
+        }
+        Set<Uuid> deleted = new LinkedHashSet<>(deletions.recent());
         for (String groupId : offsets.groups()) {
-            delete(groupId, offsets.partitions(groupId, offset -> deletions.contains(offset.topicId())), error -> {});
+            delete(groupId, offsets.partitions(groupId, offset -> deleted.contains(offset.topicId())), error -> {});
         }
     }
 

@@ -38,7 +38,7 @@ sealed interface FetchContext {
         return false;
     }
 
-    /** Wakes all idle partitions if the last request met other metadata, or had other parameters. */
+    /** Wakes the idle partitions whose metadata has changed since the last request. Other brokers or parameters wake all of them. */
     default void wakeIdleIfChanged(MetadataImage image, FetchParams params) {}
 
     /** Takes the idle partitions out of the list, after the first read of a follower's request. */

@@ -1,7 +1,9 @@
 package io.embeddedcluster.internal.kafka.handler.records;
 
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
+import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.ErrorCode;
+import io.embeddedcluster.internal.kafka.model.Uuid;
 import io.embeddedcluster.internal.kafka.replica.PartitionFetch;
 import io.embeddedcluster.internal.kafka.replication.FetchParams;
 import io.embeddedcluster.internal.kafka.replication.IdleFollower;
@@ -44,7 +46,7 @@ final class FetchSession {
     private final List<WantedPartition> woken = new ArrayList<>();
 
     private long nextPosition;
-    private @Nullable MetadataImage lastImage;
+    private MetadataImage lastImage = MetadataImage.EMPTY;
     private @Nullable FetchParams lastParams;
     private long lastReadMillis;
     private long lastUsedMillis;
@@ -150,12 +152,32 @@ final class FetchSession {
         return awake.size() < partitions.size();
     }
 
-    @SuppressWarnings("ReferenceEquality") // equals would take as long as a read of all partitions
+    @SuppressWarnings("ReferenceEquality") // most requests meet the same object
     void wakeIdleIfChanged(MetadataImage image, FetchParams params) {
-        if (image != lastImage || !params.equals(lastParams)) {
-            lastImage = image;
-            lastParams = params;
+        if (image == lastImage && params.equals(lastParams)) {
+            return;
+        }
+        if (params.equals(lastParams)
+                && image.brokers().equals(lastImage.brokers())
+                && image.configs().brokers().equals(lastImage.configs().brokers())) {
+            image.topicsChangedSince(lastImage)
+                    .forEach(name -> lastImage.topic(name).ifPresent(this::wake));
+        } else {
             partitions.values().forEach(CachedPartition::wake);
+        }
+        lastImage = image;
+        lastParams = params;
+    }
+
+    private void wake(TopicImage topic) {
+        for (int number = 0; number < topic.partitions().size(); number++) {
+            CachedPartition cached = partitions.get(
+                    usesTopicIds
+                            ? new FetchKey("", topic.topicId(), number)
+                            : new FetchKey(topic.name(), Uuid.ZERO, number));
+            if (cached != null) {
+                cached.wake();
+            }
         }
     }
 
