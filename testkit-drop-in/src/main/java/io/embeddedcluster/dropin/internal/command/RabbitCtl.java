@@ -115,8 +115,11 @@ public final class RabbitCtl {
 
     private Output change(String command) {
         return switch (command) {
+            // A request for the virtual host itself would count the messages of all queues.
             case "add_vhost" ->
-                get("vhosts", word(1, 1)).isSuccess() ? Output.NONE : put(Map.of(), "vhosts", word(1, 1));
+                get("vhosts", word(1, 1), "permissions").isSuccess()
+                        ? Output.NONE
+                        : put(Map.of(), "vhosts", word(1, 1));
             case "delete_vhost" -> delete("vhosts", word(1, 1));
             case "add_user" ->
                 get("users", word(1, 2)).isSuccess()
