@@ -25,7 +25,7 @@ class ArchitectureTest extends ModuleRules {
     /** These classes only decode the escapes of URLs. */
     @Override
     protected DescribedPredicate<JavaClass> mayUseTheSystem() {
-        return simpleName("IncomingRequest").or(simpleName("Subschema"));
+        return simpleName("IncomingRequest").or(simpleName("JsonDocument"));
     }
 
     @Test

@@ -60,7 +60,7 @@ class BadInputTest {
     void endlessNestingIsRefusedInEachLanguage() {
         rest.register("new", "[".repeat(100_000)).fails(42201);
         rest.register("new", "{\"not\":".repeat(100_000), "'schemaType':'JSON'").fails(42201);
-        rest.register("new", "message A {".repeat(300_000), "'schemaType':'PROTOBUF'")
+        rest.register("new", "message A {".repeat(4_000) + "}".repeat(4_000), "'schemaType':'PROTOBUF'")
                 .fails(42201);
         rest.post("/subjects/new/versions", "[".repeat(100_000)).fails(400);
     }
@@ -98,7 +98,7 @@ class BadInputTest {
     void largeSchemaAndLargeBodyNameTheirLimits() {
         String documented = "{\"type\":\"fixed\",\"name\":\"Large\",\"size\":1,\"doc\":\"%s\"}";
 
-        rest.register("new", String.format(Locale.ROOT, documented, "x".repeat(2 << 20)))
+        rest.register("new", String.format(Locale.ROOT, documented, "x".repeat(3 << 19)))
                 .fails(42209, "max.message.bytes");
         rest.register("new", String.format(Locale.ROOT, documented, "x".repeat(5 << 20)))
                 .fails(413, "at most 4194304");

@@ -19,7 +19,8 @@ class JsonSchemaTest {
     private static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
         return Parsers.parse(
                 "JSON",
-                JsonParser.parseString(text.replace("closed", "additionalProperties:false"))
+                JsonParser.parseString(text.replace("closed", "additionalProperties:false")
+                                .replace("modern", "$schema:'https://json-schema.org/draft/2020-12/schema'"))
                         .toString(),
                 references);
     }
@@ -36,7 +37,7 @@ class JsonSchemaTest {
             {type:object}                                   | {type:object,properties:{a:{title:any}}}         |
             {type:object,required:[a,b]}                    | {type:object,required:[a]}                       |
             {type:integer}                                  | {type:[number,'null']}                           |
-            {enum:[a,1]}                                    | {enum:[a,b,1.0]}                                 |
+            {enum:[a,1]}                                    | {enum:[a,b,1]}                                   |
             {minimum:1,maxLength:5,multipleOf:4}            | {minimum:0,maxLength:6,multipleOf:2}             |
             {type:number,multipleOf:10}                     | {type:number}                                    |
             {type:number}                                   | {type:number,multipleOf:10}                      | #/multipleOf
@@ -49,13 +50,13 @@ class JsonSchemaTest {
             {closed,properties:{a:{type:string}}}           | {closed}                                         | #/properties/a is not allowed
             {type:object}                                   | {type:object,closed}                             | #/additionalProperties
             {type:object}                                   | {type:object,required:[a]}                       | #/required
-            {properties:{a:{type:number}}}                  | {properties:{a:{type:integer}}}                  | #/properties/a/type
+            {properties:{a:{type:number}}}                  | {properties:{a:{type:integer}}}                  | #/properties/a has the type integer
             {items:{enum:[a,b]}}                            | {items:{enum:[a]}}                               | #/items/enum
             {maxLength:6}                                   | {maxLength:5}                                    | #/maxLength
             {type:string}                                   | {type:string,pattern:a}                          | #/pattern
-            {oneOf:[{type:'null'},{type:string}]}           | {type:string}                                    | #/type
-            {type:boolean}                                  | {anyOf:[{type:'null'},{type:string}]}            | no alternative
-            {$ref:'#/$defs/a',$defs:{a:{type:string}}}      | {$ref:'#/$defs/a',$defs:{a:{type:object}}}       | #/type
+            {oneOf:[{type:'null'},{type:string}]}           | {type:string}                                    | has the type string for the reader, and oneOf
+            {type:boolean}                                  | {anyOf:[{type:'null'},{type:string}]}            | no counterpart in the reader
+            {$ref:'#/$defs/a',$defs:{a:{type:string}}}      | {$ref:'#/$defs/a',$defs:{a:{type:object}}}       | # has the type object
             """)
     void usualChangeHasItsVerdict(String written, String read, String obstacle) {
         assertThat(parse(read).obstaclesToReading(parse(written)))
@@ -63,20 +64,94 @@ class JsonSchemaTest {
                 .allMatch(reason -> reason.contains(obstacle));
     }
 
+    /** Each row has a narrow schema, a wider schema, and the obstacle if the narrow schema is the reader. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {not:{type:string}}                                  | {not:{type:number}}                                  | not
-            {allOf:[{$ref:'#/$defs/a'}],$defs:{a:{minimum:1}}}   | {allOf:[{$ref:'#/$defs/a'}],$defs:{a:{minimum:2}}}   | allOf
-            {patternProperties:{a:{}},closed}                    | {patternProperties:{a:{}},closed,properties:{a:{type:string}}} | patternProperties
-            {items:[{type:string}]}                              | {items:[{type:number}]}                              | items
+            {not:{maxLength:9}}                                          | {not:{maxLength:4}}                                          | #/not excludes more
+            {allOf:[{$ref:'#/$defs/a'}],$defs:{a:{minimum:2}}}           | {allOf:[{$ref:'#/$defs/a'}],$defs:{a:{minimum:1}}}           | #/allOf/minimum
+            {allOf:[{required:[sku]},{required:[price]}]}                | {allOf:[{required:[price]}]}                                 | 2 members for the reader
+            {type:string,enum:[eur]}                                     | {type:string}                                                | and enum for the reader
+            {anyOf:[{maxLength:3},{maxLength:8}]}                        | {anyOf:[{maxLength:9},{maxLength:4}]}                        | no counterpart
+            {oneOf:[{type:boolean},{type:object}]}                       | {anyOf:[{type:object},{type:boolean}]}                       | oneOf for the reader, and anyOf
+            {modern,type:string,enum:[eur]}                              | {modern,anyOf:[{type:string,enum:[eur]},{type:'null'}]}      | for the reader, and anyOf
+            {const:eur}                                                  | {enum:[eur,usd]}                                             | lacks the value "usd"
+            {closed,patternProperties:{'^x-':{type:integer}}}            | {closed,patternProperties:{'^x-':{type:number}}}             | #/patternProperties/^x-
+            {closed,patternProperties:{'^x-':{type:integer}}}            | {closed,patternProperties:{'^x-':{},'^y-':{type:string}}}    | #/patternProperties/^x-
+            {closed,properties:{x-a:{type:integer}}}                     | {closed,patternProperties:{'^x-':{type:number}}}             | #/properties/x-a
+            {propertyNames:{maxLength:3}}                                | {propertyNames:{maxLength:4}}                                | #/propertyNames/maxLength
+            {dependencies:{card:[pin,name]}}                             | {dependencies:{card:[pin]}}                                  | #/dependencies/card
+            {modern,dependentSchemas:{card:{required:[pin]}}}            | {modern,dependentSchemas:{card:{}}}                          | #/dependentSchemas/card
+            {if:{required:[card]},then:{required:[pin,name]}}            | {if:{required:[card]},then:{required:[pin]}}                 | #/then/required
+            {items:[{const:1}],additionalItems:false}                    | {items:[{const:1},{const:2}],additionalItems:false}          | #/items/1 is not allowed
+            {modern,prefixItems:[{const:1},{type:integer}],items:false}  | {modern,prefixItems:[{const:1}],items:{type:number}}         | #/prefixItems/1
+            {modern,prefixItems:[{const:1}],unevaluatedItems:false}      | {modern,prefixItems:[{const:1}]}                             | #/unevaluatedItems
+            {modern,contains:{const:1},minContains:3}                    | {modern,contains:{const:1}}                                  | #/contains
+            {modern,unevaluatedProperties:false}                         | {modern,unevaluatedProperties:false,properties:{a:{}}}       | #/properties/a is not allowed
+            {modern,$ref:'#/$defs/a',maxLength:3,$defs:{a:{const:x}}}    | {modern,$ref:'#/$defs/a',maxLength:4,$defs:{a:{const:x}}}    | /maxLength
             """)
-    void changeWithoutARuleGetsNoVerdict(String written, String read, String keyword) {
-        assertThatThrownBy(() -> parse(read).obstaclesToReading(parse(written)))
-                .hasMessageContaining("# differs and has " + keyword)
+    void schemaMayOnlyGetWider(String narrow, String wide, String obstacle) {
+        assertThat(parse(wide).obstaclesToReading(parse(narrow))).isEmpty();
+        assertThat(parse(narrow).obstaclesToReading(parse(narrow))).isEmpty();
+        assertThat(parse(narrow).obstaclesToReading(parse(wide))).anyMatch(reason -> reason.contains(obstacle));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {enum:[eur,usd]}                                  | {type:string}                                           | false
+            {type:[integer,number]}                           | {type:number}                                           | false
+            {type:[string,'null']}                            | {oneOf:[{type:string},{type:'null'}]}                   | false
+            {type:array}                                      | {type:array,items:{}}                                   | false
+            {type:object}                                     | {type:object,additionalProperties:{}}                   | false
+            {patternProperties:{'^x-':{}},properties:{a:{}}}  | {patternProperties:{'^x-':{}}}                          | false
+            {properties:{a:{type:string}}}                    | {properties:{a:{type:string,default:x}},required:[a]}   | true
+            {type:string,connect.type:bytes}                  | {type:number,connect.type:bytes}                        | true
+            """)
+    void habitOfConfluentDecides(String written, String read, boolean isCompatible) {
+        assertThat(parse(read).obstaclesToReading(parse(written)).isEmpty()).isEqualTo(isCompatible);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {unevaluatedProperties:false}                                     | {properties:{a:{type:string}}}
+            {$ref:'#/$defs/a',type:string,$defs:{a:{}}}                       | {type:string}
+            {additionalItems:false}                                           | {items:[{type:string}]}
+            {modern,unevaluatedProperties:false,allOf:[{properties:{a:{}}}]}  | {modern,unevaluatedProperties:false,allOf:[{properties:{b:{}}}]}
+            {if:{minimum:5},then:{const:7}}                                   | {if:{minimum:3},then:{const:7}}
+            """)
+    void keywordThatLimitsNothingExcusesNoChange(String written, String read) {
+        assertThat(parse(read).obstaclesToReading(parse(written))).isNotEmpty();
+    }
+
+    @Test
+    void wrongGuessInsideOfACircleIsForgotten() {
+        String shop = "{properties:{first:{anyOf:[{$ref:'#/$defs/order'},EXTRA]},second:{$ref:'#/$defs/line'}},$defs:{"
+                + "order:{properties:{line:{$ref:'#/$defs/line'},total:{type:TOTAL}}},"
+                + "line:{properties:{order:{$ref:'#/$defs/order'}}}}}";
+        ParsedSchema written = parse(shop.replace(",EXTRA", "").replace("TOTAL", "number"));
+        ParsedSchema read = parse(shop.replace("EXTRA", "{}").replace("TOTAL", "integer"));
+
+        assertThat(read.obstaclesToReading(written)).singleElement().asString().startsWith("#/properties/second");
+    }
+
+    @Test
+    void manyPathsToOneDefinitionCostNoMoreThanOnePath() {
+        ParsedSchema written = parse(LargeSchemas.doublingJson(40, "integer"));
+
+        assertThat(parse(LargeSchemas.doublingJson(40, "number")).obstaclesToReading(written))
+                .isEmpty();
+        assertThat(parse(LargeSchemas.doublingJson(40, "string")).obstaclesToReading(written))
+                .hasSize(10);
+    }
+
+    @Test
+    void dynamicReferenceGetsNoVerdict() {
+        ParsedSchema schema = parse("{modern,$dynamicAnchor:tree,items:{$dynamicRef:'#tree'}}");
+
+        assertThatThrownBy(() -> schema.obstaclesToReading(schema))
+                .hasMessageContaining("$dynamicRef")
                 .isInstanceOfSatisfying(
                         RegistryException.class,
                         error -> assertThat(error.errorCode()).isEqualTo(501));
-        assertThat(parse(read).obstaclesToReading(parse(read))).isEmpty();
     }
 
     @Test
@@ -87,7 +162,7 @@ class JsonSchemaTest {
         assertThat(parse(order, Map.of("money.json", parse("{type:string}"))).obstaclesToReading(written))
                 .singleElement()
                 .asString()
-                .contains("#/properties/price/type");
+                .contains("#/properties/price has the type string");
         assertThatThrownBy(() -> parse(order)).hasMessageContaining("money.json");
     }
 

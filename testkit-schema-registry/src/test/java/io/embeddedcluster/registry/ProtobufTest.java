@@ -53,6 +53,11 @@ class ProtobufTest {
             int32 a = 1;                              | oneof o { int32 a = 1; string b = 2; }    |
             map<string, int32> a = 1;                 | map<string, int64> b = 1;                 |
             map<string, int32> a = 1;                 | message N {}                              |
+            oneof o { int32 a = 1; string b = 2; }    | bool c = 3;                               |
+            oneof o { int32 a = 1; string b = 2; }    | int32 a = 1; string b = 2;                |
+            oneof o { int32 a = 1; string b = 2; }    | oneof p { int32 a = 1; string b = 2; }    |
+            oneof o { int32 a = 1; string b = 2; }    | oneof p { int32 a = 1; }                  | has left its oneof
+            oneof o { int32 a = 1; bool b = 2; }      | oneof o { int32 a = 1; } oneof p { bool b = 2; } | has left its oneof
             int32 a = 1;                              | string a = 1;                             | is string for the reader, and int32
             int32 a = 1;                              | sint32 a = 1;                             | is sint32
             fixed32 a = 1;                            | fixed64 a = 1;                            | is fixed64
@@ -98,6 +103,75 @@ class ProtobufTest {
         ParsedSchema read = parse(order, Map.of("money.proto", parse(PROTO3 + "message Money { double cents = 1; }")));
 
         assertThat(read.obstaclesToReading(written)).singleElement().asString().contains("shop.Money.cents");
+    }
+
+    private static ParsedSchema orderWith(String moneyPackage, String money) {
+        return parse(
+                PROTO3 + "import 'money.proto'; message Order { ." + moneyPackage + ".Money price = 1; }",
+                Map.of(
+                        "money.proto",
+                        parse("syntax = 'proto3'; package " + moneyPackage + "; message Money {" + money + "}")));
+    }
+
+    @Test
+    void importedTypeMayMoveToAnotherPackageIfItsContentFits() {
+        ParsedSchema written = orderWith("bank.v1", "int32 cents = 1; message Unit {}");
+
+        assertThat(orderWith("bank.v2", "int64 cents = 1; message Unit {}").obstaclesToReading(written))
+                .isEmpty();
+        assertThat(orderWith("bank.v2", "float cents = 1; message Unit {}").obstaclesToReading(written))
+                .hasSize(1);
+        assertThat(orderWith("bank.v1", "int32 cents = 1;").obstaclesToReading(written))
+                .containsExactly("the reader lacks the message bank.v1.Money.Unit");
+    }
+
+    @Test
+    void fileWithOnlyAPublicImportStandsForTheImportedFile() {
+        String front = "syntax = 'proto3'; import public 'money.proto';";
+        ParsedSchema money = parse(PROTO3 + "message Money { int32 cents = 1; }");
+        ParsedSchema written = parse(front, Map.of("money.proto", money));
+        ParsedSchema read = parse(front, Map.of("money.proto", parse(PROTO3 + "message Money { float cents = 1; }")));
+
+        assertThat(written.obstaclesToReading(money)).isEmpty();
+        assertThat(read.obstaclesToReading(written)).hasSize(1);
+        assertThat(written.decode(new byte[] {0, 8, 7})).contains("cents: 7");
+    }
+
+    @Test
+    void filesOfConfluentNeedNoReference() {
+        ParsedSchema schema = parse(PROTO3 + """
+                import 'confluent/type/variant.proto'; import 'confluent/meta.proto';
+                message M { confluent.type.Variant extra = 1 [(confluent.field_meta) = { rules: [{name: 'small', expr: 'true'}] }]; }""");
+
+        assertThat(schema.text()).contains(".confluent.type.Variant extra", "small");
+    }
+
+    /** Java's clients count the messages in the text. Their serializers write the entry of a map as a message. */
+    @Test
+    void nestedMessageKeepsItsIndexInEachFormOfAMap() {
+        String line = "message Line { int32 count = 1; }";
+        ParsedSchema ofSerializer = parse(PROTO3 + "message Order { repeated .shop.Order.NotesEntry notes = 1;"
+                + "message NotesEntry { option map_entry = true; string key = 1; string value = 2; }" + line + "}");
+        ParsedSchema ofAuthor = parse(PROTO3 + "message Order { map<string, string> notes = 1;" + line + "}");
+
+        for (ParsedSchema schema : List.of(ofSerializer, parse(ofSerializer.text()), parse(serialized(ofSerializer)))) {
+            assertThat(schema.text()).containsSubsequence("message NotesEntry", "message Line");
+            assertThat(schema.decode(new byte[] {4, 0, 2, 8, 7})).contains("count: 7");
+        }
+        for (ParsedSchema schema :
+                List.of(ofAuthor, parse(ofSerializer.normalizedText()), parse(serialized(ofAuthor)))) {
+            assertThat(schema.text()).contains("map<").doesNotContain("NotesEntry");
+            assertThat(schema.decode(new byte[] {4, 0, 0, 8, 7})).contains("count: 7");
+        }
+        assertThat(ofAuthor.obstaclesToReading(ofSerializer)).isEmpty();
+        assertThat(ofSerializer.obstaclesToReading(ofAuthor)).isEmpty();
+    }
+
+    @Test
+    void manyPathsToOneMessageCostNoMoreThanOnePath() {
+        assertThat(parse(LargeSchemas.doublingProtobuf(40, "string"))
+                        .obstaclesToReading(parse(LargeSchemas.doublingProtobuf(40, "int32"))))
+                .hasSize(1);
     }
 
     @ParameterizedTest

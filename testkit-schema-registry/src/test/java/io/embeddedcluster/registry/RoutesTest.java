@@ -43,6 +43,41 @@ class RoutesTest {
     }
 
     @Test
+    void avroSchemaWithItsReferencesWrittenOutIsTheSameSchema() {
+        String address = record("Street", ID);
+        rest.register("street", address).id();
+        int id = rest.register(
+                        "parcel",
+                        record("Parcel", "{'name':'to','type':'Street'}"),
+                        Rest.references("Street", "street", 1))
+                .id();
+        String ofSerializer = record("Parcel", "{'name':'to','type':" + address + "}");
+
+        assertThat(rest.post("/subjects/parcel", Rest.body(ofSerializer)).id()).isEqualTo(id);
+        assertThat(rest.post("/subjects/parcel?normalize=true", Rest.body(ofSerializer))
+                        .id())
+                .isEqualTo(id);
+        assertThat(rest.register("parcel", ofSerializer).id()).isEqualTo(id);
+        rest.get("/subjects/parcel/versions").is("[1]");
+        rest.post("/subjects/parcel", Rest.body(ofSerializer.replace("string", "bytes")))
+                .fails(40403);
+    }
+
+    @Test
+    void orderOfPropertiesAndAliasesMakesNoOtherAvroSchema() {
+        int id = rest.register(
+                        "reordered",
+                        record("Tagged", "{'name':'a','type':'int','pii':true,'unit':'kg','aliases':['x','y']}"))
+                .id();
+        String reordered = record("Tagged", "{'aliases':['y','x'],'unit':'kg','pii':true,'name':'a','type':'int'}");
+
+        assertThat(rest.post("/subjects/reordered", Rest.body(reordered)).id()).isEqualTo(id);
+        assertThat(rest.register("reordered", reordered).id()).isEqualTo(id);
+        rest.post("/subjects/reordered", Rest.body(reordered.replace("\"unit\"", "\"doc\":\"new\",\"unit\"")))
+                .fails(40403);
+    }
+
+    @Test
     void eachRouteShowsTheSameVersion() {
         String schema = record("Shown", ID, OPTIONAL_NOTE);
         rest.register("a%2Fb+c", record("Shown", ID));
@@ -92,7 +127,7 @@ class RoutesTest {
     }
 
     @Test
-    void propertyMakesAnotherSchemaAndItsPlaceDoesNotIfTheClientNormalizes() {
+    void propertyMakesAnotherSchemaAndNormalizingGivesOneIdInAllSubjects() {
         rest.register("strings", record("Strings", ID));
         String one = record("Normal", "{'name':'id','type':'string','a':1,'b':2}");
         String other = record("Normal", "{'name':'id','type':'string','b':2,'a':1}");
@@ -103,11 +138,10 @@ class RoutesTest {
                         "/subjects/strings",
                         body(record("Strings", "{'name':'id','type':{'type':'string','avro.java.string':'String'}}")))
                 .fails(40403);
-        rest.post("/subjects/normal", body(other)).fails(40403);
         assertThat(rest.post("/subjects/normal?normalize=true", body(other)).id())
                 .isEqualTo(id);
-        rest.put("/config/normal", "{'normalize':true}").is("{'normalize':true}");
-        assertThat(rest.register("normal", other).id()).isEqualTo(id);
+        rest.put("/config/normal-too", "{'normalize':true}").is("{'normalize':true}");
+        assertThat(rest.register("normal-too", other).id()).isEqualTo(id);
     }
 
     /** The first version has a note, and the second version has a default for it. */

@@ -20,24 +20,32 @@ public enum Level {
     FULL,
     FULL_TRANSITIVE;
 
+    private static final int MOST_REPORTED_OBSTACLES = 100;
+
+    /** {@return whether a new schema must suit all versions, and not only the latest version} */
+    boolean isTransitive() {
+        return name().endsWith("_TRANSITIVE");
+    }
+
     /**
      * Returns the reasons why a new schema is incompatible; an empty list if it is compatible.
      *
-     * @param earlier the versions of the subject, oldest first; only a transitive level looks at all of them
+     * @param earlier the versions to compare it with
      */
     List<String> obstacles(Content candidate, List<Version> earlier, Resolver resolver) {
-        int from = name().endsWith("_TRANSITIVE") ? 0 : Math.max(0, earlier.size() - 1);
-        List<Version> compared = this == NONE ? List.of() : earlier.subList(from, earlier.size());
+        List<Version> compared = this == NONE ? List.of() : earlier;
         List<String> obstacles = new ArrayList<>();
+        ParsedSchema parsed = null;
         for (Version version : compared) {
             if (version.content().type().equals(candidate.type())) {
-                compare(resolver.parse(candidate), version, resolver.parse(version.content()), obstacles);
+                parsed = parsed == null ? resolver.parse(candidate) : parsed;
+                compare(parsed, version, resolver.parse(version.content()), obstacles);
             } else {
                 obstacles.add(
                         version + " has the schemaType " + version.content().type() + ", and not " + candidate.type());
             }
         }
-        return obstacles;
+        return obstacles.size() > MOST_REPORTED_OBSTACLES ? obstacles.subList(0, MOST_REPORTED_OBSTACLES) : obstacles;
     }
 
     private void compare(ParsedSchema candidate, Version version, ParsedSchema old, List<String> obstacles) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.registry.internal.api;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
 import io.embeddedcluster.registry.internal.bridge.RegistryException.Code;
@@ -24,6 +25,13 @@ record Registrations(Subjects subjects, Settings settings) {
     private static final int LATEST = -1;
     private static final Pattern INVALID_SUBJECT = Pattern.compile("\\p{Cntrl}|^__(GLOBAL|EMPTY)$");
 
+    /** The share of the heap that the texts of all versions in a registry may have. A further version gets the error 42209. */
+    @Limit("Schema registry")
+    private static final int MOST_STORED_HEAP_PERCENT = 5;
+
+    /** The schema of a request, as the registry would store it. */
+    private record Submitted(Content content, String identity) {}
+
     /** A known schema needs no write. So its registration also succeeds in a read-only subject, and while the brokers are down. */
     Outcome register(Call call) {
         String subject = call.subject();
@@ -35,9 +43,9 @@ record Registrations(Subjects subjects, Settings settings) {
         Fields fields = call.request().fields();
         Optional<Integer> id = fields.number("id").filter(given -> given >= 0);
         Optional<Integer> number = fields.number("version").filter(given -> given > 0);
-        Content content = content(call);
-        List<Version> earlier = subjects.versions(subject, false);
-        Optional<Version> known = find(content, earlier)
+        Submitted submitted = submitted(call);
+        Content content = submitted.content();
+        Optional<Version> known = find(submitted, subject, false)
                 .filter(version ->
                         id.orElse(version.id()) == version.id() && number.orElse(version.number()) == version.number());
         if (known.isPresent()) {
@@ -51,14 +59,25 @@ record Registrations(Subjects subjects, Settings settings) {
                     "Subject '" + subject + "' is "
                             + (isImport ? "in import mode (expected: an id)" : "not in import mode (expected: no id)"));
         }
+        requireRoomFor(content);
         Version added = isImport
                 ? imported(subject, number.orElseGet(() -> nextNumber(subject)), id.orElseThrow(), content)
-                : next(subject, number, content, earlier);
+                : next(subject, number, content);
         return Outcome.after(List.of(new Change.Put(added)), added.toJson());
     }
 
-    /** {@return the schema of a request, as the registry would store it} */
-    private Content content(Call call) {
+    private void requireRoomFor(Content content) {
+        long mostBytes = Runtime.getRuntime().maxMemory() / 100 * MOST_STORED_HEAP_PERCENT;
+        if (subjects.textBytes() + content.textBytes() > mostBytes) {
+            throw new RegistryException(
+                    Code.SCHEMA_TOO_LARGE,
+                    "The registry is full: its schemas may have " + mostBytes + " bytes, which is "
+                            + MOST_STORED_HEAP_PERCENT
+                            + " % of the heap (expected: a larger -Xmx, or a permanent delete of other schemas)");
+        }
+    }
+
+    private Submitted submitted(Call call) {
         Fields fields = call.request().fields();
         for (String lacked : List.of("ruleSet", "schemaTagsToAdd", "schemaTagsToRemove")) {
             if (fields.essence().has(lacked)) {
@@ -72,8 +91,10 @@ record Registrations(Subjects subjects, Settings settings) {
                 (normalizes ? exact.sorted(Comparator.comparing(Reference::name)) : exact).toList();
         ParsedSchema schema =
                 Resolver.of(subjects).parse(new Content(given.type(), given.schema(), references, given.metadata()));
-        return new Content(
+        Content content = new Content(
                 given.type(), normalizes ? schema.normalizedText() : schema.text(), references, given.metadata());
+        // A normalized schema can have another identity than the given schema.
+        return new Submitted(content, (normalizes ? Resolver.of(subjects).parse(content) : schema).identity());
     }
 
     private Reference exact(Reference reference) {
@@ -83,19 +104,33 @@ record Registrations(Subjects subjects, Settings settings) {
                 : new Reference(
                         reference.name(),
                         subject,
-                        Versions.last(subjects.versions(subject, false).stream())
+                        subjects.latest(subject, false)
                                 .orElseThrow(() -> Resolver.missing(reference))
                                 .number());
     }
 
-    /** A request without metadata fits a version with any metadata. */
-    private static Optional<Version> find(Content content, List<Version> versions) {
-        return Versions.last(versions.stream()
-                .filter(version ->
-                        version.content().equals(content.with(content.metadata().or(version.content()::metadata)))));
+    /**
+     * A request without metadata fits a version with any metadata, and a request without references fits a version with any references. The same text goes
+     * before another spelling.
+     */
+    private Optional<Version> find(Submitted submitted, String subject, boolean withDeleted) {
+        Content content = submitted.content();
+        List<Version> candidates = subjects.withIdentity(subject, submitted.identity()).stream()
+                .filter(version -> withDeleted || !version.isDeleted())
+                .filter(version -> version.content().type().equals(content.type())
+                        && (content.metadata().isEmpty()
+                                || content.metadata().equals(version.content().metadata()))
+                        && (content.references().isEmpty()
+                                || content.references().equals(version.content().references())))
+                .toList();
+        return candidates.stream()
+                .filter(version -> version.content().schema().equals(content.schema())
+                        && version.content().references().equals(content.references()))
+                .findFirst()
+                .or(() -> candidates.stream().findFirst());
     }
 
-    private Version next(String subject, Optional<Integer> askedNumber, Content given, List<Version> earlier) {
+    private Version next(String subject, Optional<Integer> askedNumber, Content given) {
         int number = nextNumber(subject);
         if (askedNumber.orElse(number) != number) {
             throw RegistryException.invalidSchema(
@@ -108,7 +143,7 @@ record Registrations(Subjects subjects, Settings settings) {
                 throw Resolver.missing(reference);
             }
         }
-        List<String> obstacles = obstacles(subject, given, earlier);
+        List<String> obstacles = obstacles(subject, given, toCompare(subject));
         if (!obstacles.isEmpty()) {
             throw new RegistryException(
                     Code.INCOMPATIBLE,
@@ -116,18 +151,20 @@ record Registrations(Subjects subjects, Settings settings) {
                             + "\" at level " + settings.level(subject) + ": " + String.join("; ", obstacles));
         }
         Content content = given.with(given.metadata()
-                .or(() -> Versions.last(earlier.stream())
+                .or(() -> subjects.latest(subject, false)
                         .flatMap(latest -> latest.content().metadata())));
         return new Version(
                 subject, number, idOf(content).orElseGet(() -> after(subjects.highestId(), "id")), content, false);
     }
 
+    private List<Version> toCompare(String subject) {
+        return settings.level(subject).isTransitive()
+                ? subjects.versions(subject, false)
+                : subjects.latest(subject, false).stream().toList();
+    }
+
     private int nextNumber(String subject) {
-        return after(
-                Versions.last(subjects.versions(subject, true).stream())
-                        .map(Version::number)
-                        .orElse(0),
-                "version");
+        return after(subjects.latest(subject, true).map(Version::number).orElse(0), "version");
     }
 
     private static int after(int highest, String what) {
@@ -161,14 +198,16 @@ record Registrations(Subjects subjects, Settings settings) {
     }
 
     Outcome lookUp(Call call) {
-        List<Version> versions =
-                new Versions(subjects).of(call.subject(), call.request().flag("deleted"));
-        return Outcome.of(new Reads(subjects)
-                .shown(find(content(call), versions).orElseThrow(() -> Versions.noSchema("")), call));
+        boolean withDeleted = call.request().flag("deleted");
+        if (subjects.latest(call.subject(), withDeleted).isEmpty()) {
+            throw Versions.noSubject(call.subject());
+        }
+        Version found = find(submitted(call), call.subject(), withDeleted).orElseThrow(() -> Versions.noSchema(""));
+        return Outcome.of(new Reads(subjects).shown(found, call));
     }
 
     Outcome checkSubject(Call call) {
-        return verdict(call, subjects.versions(call.subject(), false));
+        return verdict(call, toCompare(call.subject()));
     }
 
     /** Each schema suits the latest version of a new subject. */
@@ -184,7 +223,7 @@ record Registrations(Subjects subjects, Settings settings) {
     }
 
     private Outcome verdict(Call call, List<Version> earlier) {
-        List<String> obstacles = obstacles(call.subject(), content(call), earlier);
+        List<String> obstacles = obstacles(call.subject(), submitted(call).content(), earlier);
         Map<String, Object> verdict = new TreeMap<>(Map.of("is_compatible", obstacles.isEmpty()));
         if (call.request().flag("verbose")) {
             verdict.put("messages", obstacles);

@@ -6,11 +6,14 @@ import java.util.Optional;
 /** A valid schema. Immutable. */
 public interface ParsedSchema {
 
-    /** {@return the schema as the registry stores it} Two schemas are the same if their texts and references are equal. */
+    /** {@return the schema as the registry stores it} Two schemas have the same id if their texts and references are equal. */
     String text();
 
     /** {@return a {@link #text} in which the order of properties, fields and imports does not depend on the author} */
     String normalizedText();
+
+    /** {@return a text that is equal for all spellings that find this schema in a subject} */
+    String identity();
 
     /** {@return the schema in the form that the parameter {@code format} of a request names; empty if this language lacks the form} */
     Optional<String> textAs(String form);

@@ -110,6 +110,11 @@ public final class Parsers {
         }
 
         @Override
+        public String identity() {
+            return isolated(inner::identity);
+        }
+
+        @Override
         public Optional<String> textAs(String form) {
             return isolated(() -> inner.textAs(form));
         }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.registry.internal.node;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import io.embeddedcluster.internal.host.live.http.HttpReader;
 import io.embeddedcluster.internal.host.live.http.UrlQuery;
@@ -18,6 +19,8 @@ import java.util.regex.Pattern;
 /** Collects the bytes of one HTTP request. Each method throws a {@link RegistryException} for a request that the registry refuses. */
 final class IncomingRequest {
 
+    /** The body of a request. A larger body gets the status 413. */
+    @Limit("Schema registry")
     static final int MOST_BODY_BYTES = 4 << 20;
 
     private static final Pattern MEDIA_TYPES =

@@ -34,6 +34,15 @@ public record Content(String type, String schema, List<Reference> references, Op
         return new Content(type, schema, references, otherMetadata);
     }
 
+    /** {@return about the heap that the texts need} */
+    public long textBytes() {
+        return schema.length()
+                + metadata.map(String::length).orElse(0)
+                + references.stream()
+                        .mapToLong(reference -> reference.toJson().toString().length())
+                        .sum();
+    }
+
     /** {@return a name that only the content decides} */
     public String guid() {
         return UUID.nameUUIDFromBytes(toJson().toString().getBytes(StandardCharsets.UTF_8))

@@ -1,7 +1,9 @@
 package io.embeddedcluster.registry.internal.store;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
+import io.embeddedcluster.registry.internal.bridge.RegistryException.Code;
 import io.embeddedcluster.registry.internal.library.Parsers;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,14 +12,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Parses schemas with all that they refer to. It parses each version once, so it must not outlive a change of the versions. */
+/** Parses schemas with all that they refer to. It parses each version once for each schema, and keeps no parsed schema afterwards. */
 public final class Resolver {
 
+    /** The references that lead from a schema to another schema, one after the other. A longer chain gets the status 501. */
+    @Limit("Schema registry")
     private static final int MOST_REFERENCES_IN_A_CHAIN = 100;
+
+    /**
+     * The text of a schema together with the texts of all schemas that it refers to. A larger schema gets the error 42209. A single schema must also fit {@code
+     * max.message.bytes} of the topic {@code _schemas}, which is about 1 MiB.
+     */
+    @Limit("Schema registry")
+    private static final int MOST_SCHEMA_BYTES = 2 << 20;
 
     private final Function<Reference, Optional<Version>> versions;
     private final Map<Version, ParsedSchema> parsed = new LinkedHashMap<>();
     private final Set<Version> chain = new LinkedHashSet<>();
+    private final Set<Reference> counted = new LinkedHashSet<>();
+    private long textBytes;
 
     /** Makes a resolver that finds the version of each reference with this function. */
     public Resolver(Function<Reference, Optional<Version>> versions) {
@@ -31,6 +44,29 @@ public final class Resolver {
 
     /** {@return the schema} Throws a {@link RegistryException} if the schema or one of its references is invalid. */
     public ParsedSchema parse(Content content) {
+        try {
+            count(content);
+            return parseWithReferences(content);
+        } finally {
+            parsed.clear();
+            chain.clear();
+            counted.clear();
+            textBytes = 0;
+        }
+    }
+
+    /** A parsed schema needs many times the heap of its text, so the limit applies before a parser runs. */
+    private void count(Content content) {
+        textBytes += content.schema().length();
+        if (textBytes > MOST_SCHEMA_BYTES) {
+            throw new RegistryException(
+                    Code.SCHEMA_TOO_LARGE,
+                    "The schema is too large (expected: at most " + MOST_SCHEMA_BYTES
+                            + " bytes with all that it refers to)");
+        }
+    }
+
+    private ParsedSchema parseWithReferences(Content content) {
         if (!Parsers.TYPES.contains(content.type())) {
             throw RegistryException.invalidSchema(
                     "schemaType: " + content.type() + " (expected: one of " + Parsers.TYPES + ")");
@@ -44,6 +80,9 @@ public final class Resolver {
             if (!target.content().type().equals(content.type())) {
                 throw RegistryException.invalidSchema(
                         target + " has the type " + target.content().type() + " (expected: " + content.type() + ")");
+            }
+            if (counted.add(reference)) {
+                count(target.content());
             }
             if (references.put(reference.name(), parse(target)) != null) {
                 throw RegistryException.invalidSchema("two references have the name " + reference.name());
@@ -69,7 +108,7 @@ public final class Resolver {
         if (chain.size() > MOST_REFERENCES_IN_A_CHAIN) {
             throw RegistryException.lacks("a chain of more than " + MOST_REFERENCES_IN_A_CHAIN + " references");
         }
-        ParsedSchema schema = parse(version.content());
+        ParsedSchema schema = parseWithReferences(version.content());
         chain.remove(version);
         parsed.put(version, schema);
         return schema;

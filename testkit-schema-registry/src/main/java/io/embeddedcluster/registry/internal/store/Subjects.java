@@ -1,6 +1,7 @@
 package io.embeddedcluster.registry.internal.store;
 
 import com.google.gson.JsonObject;
+import io.embeddedcluster.registry.internal.bridge.RegistryException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +22,9 @@ public final class Subjects {
     private final Map<String, Set<Place>> placesOfGuids = new TreeMap<>();
     private final Map<Place, Set<Place>> referrers = new LinkedHashMap<>();
     private final Map<Map.Entry<Setting, String>, JsonObject> settings = new LinkedHashMap<>();
+    private final Map<String, Identities> identities = new TreeMap<>();
     private int highestId;
+    private long textBytes;
 
     private record Place(String subject, int number) {}
 
@@ -32,6 +35,8 @@ public final class Subjects {
         link(placesOfIds, version.id(), place);
         link(placesOfGuids, version.content().guid(), place);
         targets(version).forEach(target -> link(referrers, target, place));
+        identities.computeIfAbsent(version.subject(), first -> new Identities()).add(version.number());
+        textBytes += version.content().textBytes();
         highestId = Math.max(highestId, version.id());
     }
 
@@ -42,6 +47,11 @@ public final class Subjects {
                 return all.isEmpty() ? null : all;
             });
             Place place = new Place(subject, number);
+            identities.computeIfPresent(subject, (same, all) -> {
+                all.remove(number);
+                return versions.containsKey(subject) ? all : null;
+            });
+            textBytes -= version.content().textBytes();
             unlink(placesOfIds, version.id(), place);
             unlink(placesOfGuids, version.content().guid(), place);
             targets(version).forEach(target -> unlink(referrers, target, place));
@@ -82,6 +92,13 @@ public final class Subjects {
                 .toList();
     }
 
+    /** {@return the newest version of a subject} */
+    public Optional<Version> latest(String subject, boolean withDeleted) {
+        return versions.getOrDefault(subject, Collections.emptyNavigableMap()).descendingMap().values().stream()
+                .filter(version -> withDeleted || !version.isDeleted())
+                .findFirst();
+    }
+
     /** {@return a version, also after a soft delete} */
     public Optional<Version> version(String subject, int number) {
         return Optional.ofNullable(versions.get(subject)).map(all -> all.get(number));
@@ -107,6 +124,33 @@ public final class Subjects {
                 ? Stream.empty()
                 : places.stream()
                         .map(place -> version(place.subject(), place.number()).orElseThrow());
+    }
+
+    /** {@return the versions of a subject whose schemas have this identity, newest first, also after a soft delete} It can take long, because it parses. */
+    public List<Version> withIdentity(String subject, String identity) {
+        Identities ofSubject = identities.get(subject);
+        return ofSubject == null
+                ? List.of()
+                : ofSubject
+                        .find(
+                                identity,
+                                number -> identityOf(version(subject, number).orElseThrow()))
+                        .stream()
+                        .map(number -> version(subject, number).orElseThrow())
+                        .toList();
+    }
+
+    private Optional<String> identityOf(Version version) {
+        try {
+            return Optional.of(Resolver.of(this).parse(version.content()).identity());
+        } catch (RegistryException unusable) {
+            return Optional.empty(); // A deleted version can have lost its references.
+        }
+    }
+
+    /** {@return the size of all versions, also after a soft delete} */
+    public long textBytes() {
+        return textBytes;
     }
 
     /** {@return the highest id that this memory has seen; 0 if it has seen no schema} */

@@ -1,146 +1,222 @@
 package io.embeddedcluster.registry.internal.format.json;
 
-import io.embeddedcluster.registry.internal.bridge.RegistryException;
+import io.embeddedcluster.registry.internal.format.Obstacle;
+import io.embeddedcluster.registry.internal.format.Verdicts;
+import io.embeddedcluster.registry.internal.format.json.Shape.Kind;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * Decides whether a reader's schema accepts each document that a writer's schema accepts. Each constraint of the reader needs a constraint of the writer that
- * is at least as narrow. A keyword without a rule must be the same in both schemas, or the comparison has no result.
+ * Decides whether a reader's schema accepts each document that a writer's schema accepts.
+ *
+ * <p>Confluent's registry compares only shapes of the same kind, so it refuses some harmless changes, such as from an {@code enum} of strings to the type
+ * {@code string}. This comparison refuses them too, because a test must not pass with a schema that production refuses.
+ *
+ * @spec https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/serdes-json.html
  */
 final class JsonComparison {
 
-    private static final String PROPERTIES = "properties";
-    private static final String ADDITIONAL = "additionalProperties";
-    private static final String ITEMS = "items";
-    private static final List<String> CHOICES = List.of("oneOf", "anyOf");
+    private static final Set<Kind> LISTS_OF_VALUES = Set.of(Kind.ENUM, Kind.CONST);
+    private static final List<Obstacle> UNLIMITED_WRITER =
+            List.of(() -> " can be anything for the writer, but not for the reader");
 
-    /** These keywords change the meaning of their neighbours, or depend on them. */
-    private static final Pattern ENTANGLED = Pattern.compile(
-            "\\$.*|patternProperties|prefixItems|additionalItems|unevaluated.*|if|then|else|(min|max)Contains");
+    private final Verdicts<Shape> verdicts = new Verdicts<>(this::compare);
+    private final Map<Subschema, Shape> shapes = new LinkedHashMap<>();
+    private final Map<Shape, List<Shape>> members = new LinkedHashMap<>();
+    private final NamePatterns patterns = new NamePatterns(verdicts);
 
-    private static final int MOST_STEPS = 1_000_000;
-
-    /** A pair on the present path counts as compatible, because a schema can contain itself. */
-    private final Set<List<Subschema>> path = new LinkedHashSet<>();
-
-    private int stepCount;
-
-    /** @param doubts the differences that no rule can judge */
-    private record Result(List<String> obstacles, List<String> doubts) {
-
-        Result() {
-            this(new ArrayList<>(), new ArrayList<>());
-        }
+    /** {@return the reasons why the reader refuses some documents} */
+    List<Obstacle> obstacles(Subschema reader, Subschema writer) {
+        Shape read = shapeOf(reader);
+        // Confluent does not search a new schema for an alternative that accepts everything.
+        return writer.isMissing() && read.kind() != Kind.ANYTHING && read.kind() != Kind.NOTHING
+                ? UNLIMITED_WRITER
+                : obstacles(read, shapeOf(writer));
     }
 
-    /** {@return the reasons why the reader refuses some documents} Throws a {@link RegistryException} if there is no such reason, but a doubt. */
-    List<String> obstacles(Subschema reader, Subschema writer) {
-        Result result = new Result();
-        compare(reader, writer, "#", result);
-        if (result.obstacles().isEmpty() && !result.doubts().isEmpty()) {
-            throw RegistryException.lacks("a comparison of this change of a JSON Schema: "
-                    + String.join("; ", result.doubts()) + " (expected: no such change, or the level NONE)");
-        }
-        return result.obstacles();
+    /** {@return the obstacles between the values of one keyword} */
+    List<Obstacle> obstaclesIn(String keyword, Subschema reader, Subschema writer) {
+        return Obstacle.below("/" + keyword, obstacles(reader.child(keyword), writer.child(keyword)));
     }
 
-    private void compare(Subschema givenReader, Subschema givenWriter, String place, Result result) {
-        if (++stepCount > MOST_STEPS) {
-            throw RegistryException.lacks("a comparison of JSON Schemas with more than " + MOST_STEPS + " steps");
-        }
-        Subschema reader = givenReader.resolved();
-        Subschema writer = givenWriter.resolved();
-        List<Subschema> pair = List.of(reader, writer);
-        boolean acceptsAll = reader.constraints().isEmpty() && !reader.acceptsNothing();
-        if (acceptsAll || writer.acceptsNothing() || SameSchemas.are(reader, writer) || !path.add(pair)) {
-            return;
-        }
-        if (reader.acceptsNothing()) {
-            result.obstacles().add(place + " is not allowed for the reader");
-        } else if (writer.constraints().isEmpty()) {
-            result.obstacles().add(place + " can be anything for the writer, but not for the reader");
-        } else if (choiceOf(writer).isPresent()) {
-            writer.children(choiceOf(writer).orElseThrow()).forEach(branch -> compare(reader, branch, place, result));
-        } else if (choiceOf(reader).isPresent()) {
-            compareWithBranches(reader.children(choiceOf(reader).orElseThrow()), writer, place, result);
-        } else {
-            compareKeywords(reader, writer, place, result);
-        }
-        path.remove(pair);
+    /** {@return the obstacles in a keyword for the remaining properties or items} Confluent refuses a new schema there, even an empty schema. */
+    List<Obstacle> obstaclesInRest(String keyword, Subschema read, Subschema written) {
+        boolean isNew = keyword.startsWith("unevaluated")
+                ? !read.isMissing() && written.isMissing()
+                : read.node().isObject() && written.withoutTrue().isMissing();
+        return Obstacle.below(
+                "/" + keyword, isNew ? List.of(() -> " has a schema only for the reader") : obstacles(read, written));
     }
 
-    /** {@return the keyword of a schema that is nothing but a choice} */
-    private static Optional<String> choiceOf(Subschema schema) {
-        return CHOICES.stream()
-                .filter(keyword -> schema.constraints().equals(Set.of(keyword)))
-                .findFirst();
+    /** Counts work that compares no schemas. */
+    void countStep() {
+        verdicts.spend(1);
     }
 
-    private void compareWithBranches(List<Subschema> branches, Subschema writer, String place, Result result) {
-        List<String> doubts = new ArrayList<>();
-        for (Subschema branch : branches) {
-            Result ofBranch = new Result();
-            compare(branch, writer, place, ofBranch);
-            if (ofBranch.obstacles().isEmpty() && ofBranch.doubts().isEmpty()) {
-                return;
-            } else if (ofBranch.obstacles().isEmpty()) {
-                doubts.addAll(ofBranch.doubts());
+    private Shape shapeOf(Subschema schema) {
+        return shapes.computeIfAbsent(schema, Shape::of);
+    }
+
+    private List<Obstacle> obstacles(Shape reader, Shape writer) {
+        return reader.kind() == Kind.ANYTHING || writer.kind() == Kind.NOTHING
+                ? List.of()
+                : verdicts.on(resolved(reader), resolved(writer));
+    }
+
+    private Shape resolved(Shape shape) {
+        Shape present = shape;
+        while (present.kind() == Kind.REFERENCE) {
+            verdicts.spend(1);
+            present = shapeOf(present.schema().target());
+        }
+        return present;
+    }
+
+    private List<Obstacle> compare(Shape reader, Shape writer) {
+        if (reader.kind() == Kind.ANYTHING || writer.kind() == Kind.NOTHING) {
+            return List.of();
+        } else if (reader.kind() == Kind.NOTHING) {
+            return List.of(() -> " is not allowed for the reader");
+        } else if (reader.hasMembers() || writer.hasMembers()) {
+            return compareMembers(reader, writer);
+        } else if (writer.kind() == Kind.ANYTHING) {
+            return UNLIMITED_WRITER;
+        } else if (LISTS_OF_VALUES.contains(reader.kind()) && LISTS_OF_VALUES.contains(writer.kind())) {
+            countEntries(reader.schema(), writer.schema());
+            return ValueRules.obstaclesInValues(reader, writer);
+        } else if (reader.kind() != writer.kind()) {
+            return isConnectBytes(reader) && isConnectBytes(writer) ? List.of() : mismatch(reader, writer);
+        }
+        boolean acceptsType = reader.type().isEmpty()
+                || reader.type().equals(writer.type())
+                || writer.type().equals("integer");
+        return acceptsType
+                ? compareKeywords(reader.kind(), reader.schema(), writer.schema())
+                : mismatch(reader, writer);
+    }
+
+    private void countEntries(Subschema reader, Subschema writer) {
+        verdicts.spendOnEntries(reader.entryCount() + writer.entryCount());
+    }
+
+    /** Kafka Connect writes a decimal as a string or as a number, and reads both. */
+    private static boolean isConnectBytes(Shape shape) {
+        return shape.schema().get("connect.type").asText().equals("bytes");
+    }
+
+    private static List<Obstacle> mismatch(Shape reader, Shape writer) {
+        return List.of(() -> " has " + reader.words() + " for the reader, and " + writer.words() + " for the writer");
+    }
+
+    private List<Obstacle> compareKeywords(Kind kind, Subschema reader, Subschema writer) {
+        countEntries(reader, writer);
+        List<Obstacle> all = new ArrayList<>(ValueRules.obstacles(kind, reader, writer));
+        switch (kind) {
+            case OBJECT -> all.addAll(new ObjectRules(this, patterns, reader, writer).obstacles());
+            case ARRAY -> all.addAll(new ArrayRules(this, reader, writer).obstacles());
+            case NOT -> {
+                if (!obstaclesIn("not", writer, reader).isEmpty()) {
+                    all.add(() -> "/not excludes more for the reader than for the writer");
+                }
+            }
+            case CONDITION -> {
+                if (!obstaclesIn("if", reader, writer).isEmpty()
+                        || !obstaclesIn("if", writer, reader).isEmpty()) {
+                    all.add(() -> "/if has another condition for the reader than for the writer");
+                }
+                all.addAll(obstaclesIn("then", reader, writer));
+                all.addAll(obstaclesIn("else", reader, writer));
+            }
+            default -> {}
+        }
+        return all;
+    }
+
+    /** A shape without members counts as its own only member. */
+    private List<Obstacle> compareMembers(Shape reader, Shape writer) {
+        List<Shape> read = membersOf(reader);
+        List<Shape> written = membersOf(writer);
+        List<Shape> flatRead = flattened(reader, read);
+        List<Shape> flatWritten = flattened(writer, written);
+        if (!mayCombine(
+                reader,
+                reader.isSingle() && flatRead.size() == 1,
+                writer,
+                writer.isSingle() && flatWritten.size() == 1)) {
+            return mismatch(reader, writer);
+        } else if (flatRead.equals(read) && flatWritten.equals(written)) {
+            return pair(reader, read, writer, written);
+        }
+        List<Obstacle> ofWholeMembers = pair(
+                reader,
+                reader.kind() == Kind.PARTS ? List.of(reader) : read,
+                writer,
+                writer.kind() == Kind.PARTS ? List.of(writer) : written);
+        return ofWholeMembers.isEmpty() ? pair(reader, flatRead, writer, flatWritten) : ofWholeMembers;
+    }
+
+    /** From draft 2019 on, Confluent takes each part of a member for a member of its own. That alone would let real conflicts pass, so both views must agree. */
+    private List<Shape> flattened(Shape shape, List<Shape> ofShape) {
+        verdicts.spendOnEntries(ofShape.size());
+        return shape.schema().draft().isBefore2019() || !shape.hasMembers()
+                ? ofShape
+                : ofShape.stream()
+                        .flatMap(member -> (member.kind() == Kind.PARTS ? membersOf(member) : List.of(member)).stream())
+                        .toList();
+    }
+
+    /** Each member of the shorter list needs its own partner in the longer list. */
+    private List<Obstacle> pair(Shape reader, List<Shape> read, Shape writer, List<Shape> written) {
+        boolean needsEachRead = reader.isIntersection() || read.size() == 1;
+        boolean needsEachWritten = !writer.isIntersection() || written.size() == 1;
+        String path = (reader.hasMembers() ? reader : writer).pathToMembers();
+        if (read.size() == 1 && written.size() == 1) {
+            return Obstacle.below(path, obstacles(read.getFirst(), written.getFirst()));
+        } else if (read.size() > written.size() ? needsEachRead : needsEachWritten && written.size() > read.size()) {
+            return List.of(() -> path + " has " + read.size() + " members for the reader, and " + written.size()
+                    + " for the writer");
+        }
+        verdicts.spend(Math.max(read.size(), written.size()));
+        boolean leadsWriter = written.size() <= read.size();
+        List<Shape> leading = leadsWriter ? written : read;
+        List<Shape> partners = leadsWriter ? read : written;
+        Pairing.Rule rule = (lead, partner) -> leadsWriter
+                ? obstacles(partners.get(partner), leading.get(lead))
+                : obstacles(leading.get(lead), partners.get(partner));
+        Pairing pairing = new Pairing(partners.size(), rule);
+        for (int index = 0; index < leading.size(); index++) {
+            if (!pairing.add(index)) {
+                return unpaired(path, leading.get(index), leadsWriter, pairing.obstaclesOfNearest(index));
             }
         }
-        result.doubts().addAll(doubts);
-        if (doubts.isEmpty()) {
-            result.obstacles().add(place + " has no alternative in the reader that accepts " + writer.node());
-        }
+        return List.of();
     }
 
-    private void compareKeywords(Subschema reader, Subschema writer, String place, Result result) {
-        Set<String> keywords = new TreeSet<>(reader.constraints());
-        keywords.addAll(writer.constraints());
-        List<String> unknown = keywords.stream()
-                .filter(keyword -> !canJudge(keyword, reader, writer))
-                .toList();
-        if (!unknown.isEmpty()) {
-            result.doubts().add(place + " differs and has " + String.join(", ", unknown));
-            return;
+    /** {@return whether the reader's way to combine its members is at least as wide as the writer's way} */
+    private static boolean mayCombine(Shape reader, boolean readsOne, Shape writer, boolean writesOne) {
+        boolean isUnion = reader.kind() == Kind.ANY_OF || reader.kind() == Kind.TYPES;
+        if (isUnion && writer.hasMembers()) {
+            return true;
+        } else if (readsOne || writesOne) {
+            return (readsOne || !reader.isIntersection() || writer.isIntersection())
+                    && (writesOne || writer.isIntersection() || reader.kind() == writer.kind());
         }
-        for (String keyword : reader.constraints()) {
-            if (!ValueRules.accepts(keyword, reader, writer).orElse(true)) {
-                result.obstacles()
-                        .add(place + "/" + keyword + " is " + reader.get(keyword) + " for the reader, and "
-                                + (writer.has(keyword) ? writer.get(keyword) : "missing") + " for the writer");
-            }
-        }
-        Set<String> names = new TreeSet<>();
-        Stream.of(reader, writer)
-                .flatMap(schema -> schema.get(PROPERTIES).propertyStream())
-                .forEach(property -> names.add(property.getKey()));
-        names.forEach(
-                name -> compare(property(reader, name), property(writer, name), place + "/properties/" + name, result));
-        for (String keyword : List.of(ADDITIONAL, ITEMS)) {
-            compare(reader.at(reader.get(keyword)), writer.at(writer.get(keyword)), place + "/" + keyword, result);
-        }
+        return reader.kind() == writer.kind() || (reader.isIntersection() && writer.isIntersection());
     }
 
-    private static boolean canJudge(String keyword, Subschema reader, Subschema writer) {
-        return switch (keyword) {
-            case PROPERTIES, ADDITIONAL -> true;
-            case ITEMS -> !reader.get(ITEMS).isArray() && !writer.get(ITEMS).isArray();
-            default ->
-                ValueRules.accepts(keyword, reader, writer).isPresent()
-                        || (!ENTANGLED.matcher(keyword).matches() && SameSchemas.in(keyword, reader, writer));
-        };
+    private List<Shape> membersOf(Shape shape) {
+        return shape.hasMembers() ? members.computeIfAbsent(shape, Shape::members) : List.of(shape);
     }
 
-    /** An open object accepts each value for a property that it does not name. So a new property narrows it. */
-    private static Subschema property(Subschema object, String name) {
-        return object.at(
-                object.get(PROPERTIES).has(name) ? object.get(PROPERTIES).path(name) : object.get(ADDITIONAL));
+    private static List<Obstacle> unpaired(String path, Shape member, boolean isOfWriter, List<Obstacle> ofNearest) {
+        return List.of(() -> path + " has no counterpart in the " + (isOfWriter ? "reader" : "writer")
+                + " for the member with " + member.words()
+                + (ofNearest.isEmpty()
+                        ? ""
+                        : " (the first free member differs: ."
+                                + ofNearest.getFirst().text() + ")"));
     }
 }

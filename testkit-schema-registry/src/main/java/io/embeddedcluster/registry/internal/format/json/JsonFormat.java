@@ -13,7 +13,6 @@ import io.embeddedcluster.registry.internal.format.JsonTrees;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Parses JSON Schemas. The validator reads only the drafts in its own jar, so no {@code $ref} or {@code $schema} of a client leads to a download. */
 public final class JsonFormat implements Format {
@@ -23,28 +22,21 @@ public final class JsonFormat implements Format {
     @Override
     public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
         JsonNode root = JsonTrees.parse(text);
-        drafts.computeIfAbsent(draftOf(root), JsonFormat::load).validate(root).stream()
+        drafts
+                .computeIfAbsent(Draft.declaredIn(root).orElse(Draft.V7).specification(), JsonFormat::load)
+                .validate(root)
+                .stream()
                 .findFirst()
                 .ifPresent(violation -> {
                     throw RegistryException.invalidSchema(violation.toString());
                 });
-        JsonDocument document = new JsonDocument(root, references);
-        document.top().requireTargets();
-        return document;
-    }
-
-    private static SpecificationVersion draftOf(JsonNode root) {
-        String id = root.path("$schema").asText().replaceAll("^https?:|#$", "");
-        return Stream.of(SpecificationVersion.values())
-                .filter(draft ->
-                        draft.getDialectId().replaceAll("^https?:|#$", "").equals(id))
-                .findFirst()
-                .orElse(SpecificationVersion.DRAFT_7);
+        return new JsonDocument(root, references);
     }
 
     private static Schema load(SpecificationVersion draft) {
         SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                 .formatAssertionsEnabled(false)
+                .failFast(true)
                 .locale(Locale.ROOT)
                 .build();
         Schema rules = SchemaRegistry.withDefaultDialect(draft, builder -> builder.schemaRegistryConfig(config))

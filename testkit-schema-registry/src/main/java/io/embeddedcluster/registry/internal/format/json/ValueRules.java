@@ -1,52 +1,45 @@
 package io.embeddedcluster.registry.internal.format.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.embeddedcluster.registry.internal.format.Obstacle;
+import io.embeddedcluster.registry.internal.format.json.Shape.Kind;
 import java.math.BigDecimal;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Compares the keywords that have no schemas inside. Each rule says whether the reader accepts all that the same keyword of the writer accepts. */
+/** Compares the keywords that have no schemas inside. Each keyword of the reader needs the same keyword of the writer, with a value that is at least as narrow. */
 final class ValueRules {
 
-    private static final Set<String> LOWER_BOUNDS =
-            Set.of("minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties");
-    private static final Set<String> UPPER_BOUNDS =
-            Set.of("maximum", "exclusiveMaximum", "maxLength", "maxItems", "maxProperties");
-
-    /** JSON Schema takes 1 and 1.0 for one value. */
-    private static final Comparator<JsonNode> BY_VALUE = (one, other) -> one.isNumber() && other.isNumber()
-            ? one.decimalValue().compareTo(other.decimalValue())
-            : one.equals(other) ? 0 : 1;
+    private static final Map<Kind, List<String>> KEYWORDS = Map.of(
+            Kind.STRING, List.of("minLength", "maxLength", "pattern"),
+            Kind.NUMBER, List.of("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf"),
+            Kind.ARRAY, List.of("minItems", "maxItems", "maxContains", "uniqueItems"),
+            Kind.OBJECT, List.of("minProperties", "maxProperties"));
 
     private ValueRules() {}
 
-    /** {@return whether the reader's value of a keyword is wide enough; empty if no rule knows the keyword} */
-    static Optional<Boolean> accepts(String keyword, Subschema reader, Subschema writer) {
-        JsonNode read = reader.get(keyword);
-        JsonNode written = writer.get(keyword);
-        if (LOWER_BOUNDS.contains(keyword) || UPPER_BOUNDS.contains(keyword)) {
-            return Optional.of(
-                    read.isNumber()
-                            ? written.isNumber()
-                                    && (LOWER_BOUNDS.contains(keyword) ? BY_VALUE : BY_VALUE.reversed())
-                                                    .compare(read, written)
-                                            <= 0
-                            : !read.booleanValue()
-                                    || written.booleanValue()); // In draft 4, an exclusive bound is a flag.
+    static List<Obstacle> obstacles(Kind kind, Subschema reader, Subschema writer) {
+        return KEYWORDS.getOrDefault(kind, List.of()).stream()
+                .filter(keyword -> reader.has(keyword) && !accepts(keyword, reader.get(keyword), writer.get(keyword)))
+                .<Obstacle>map(keyword -> () -> "/" + keyword + " is " + reader.get(keyword) + " for the reader, and "
+                        + (writer.has(keyword) ? writer.get(keyword) : "missing") + " for the writer")
+                .toList();
+    }
+
+    private static boolean accepts(String keyword, JsonNode read, JsonNode written) {
+        if (read.isBoolean()) { // In draft 4, an exclusive bound is a flag too.
+            return !read.booleanValue() || written.booleanValue();
+        } else if (!read.isNumber() || !written.isNumber()) {
+            return read.equals(written);
         }
+        int order = read.decimalValue().compareTo(written.decimalValue());
         return switch (keyword) {
-            case "type" -> Optional.of(acceptsTypes(reader, writer));
-            case "enum", "const" ->
-                Optional.of(acceptsValues(keyword.equals("enum") ? items(read) : List.of(read), writer));
-            case "required" -> Optional.of(items(written).containsAll(items(read)));
-            case "pattern" -> Optional.of(read.equals(written));
-            case "uniqueItems" -> Optional.of(!read.booleanValue() || written.booleanValue());
-            case "multipleOf" ->
-                Optional.of(!read.isNumber()
-                        || (written.isNumber() && isMultiple(written.decimalValue(), read.decimalValue())));
-            default -> Optional.empty();
+            case "multipleOf" -> isMultiple(written.decimalValue(), read.decimalValue());
+            case "minimum", "exclusiveMinimum", "minLength", "minItems", "minProperties" -> order <= 0;
+            default -> order >= 0;
         };
     }
 
@@ -57,24 +50,19 @@ final class ValueRules {
                 && number.remainder(divisor).signum() == 0;
     }
 
-    private static boolean acceptsTypes(Subschema reader, Subschema writer) {
-        List<String> read = types(reader);
-        return writer.has("type")
-                && types(writer).stream()
-                        .allMatch(type -> read.contains(type) || (type.equals("integer") && read.contains("number")));
+    /** {@return the first value of the writer's {@code enum} or {@code const} that the reader lacks} For Confluent, 1 and 1.0 are two values. */
+    static List<Obstacle> obstaclesInValues(Shape reader, Shape writer) {
+        Set<JsonNode> read = valuesOf(reader);
+        return valuesOf(writer).stream()
+                .filter(value -> !read.contains(value))
+                .limit(1)
+                .<Obstacle>map(value -> () -> "/" + reader.words() + " of the reader lacks the value " + value)
+                .toList();
     }
 
-    private static List<String> types(Subschema schema) {
-        return items(schema.get("type")).stream().map(JsonNode::asText).toList();
-    }
-
-    private static boolean acceptsValues(List<JsonNode> read, Subschema writer) {
-        List<JsonNode> written = writer.has("const") ? List.of(writer.get("const")) : items(writer.get("enum"));
-        return (writer.has("const") || writer.has("enum"))
-                && written.stream().allMatch(value -> read.stream().anyMatch(known -> known.equals(BY_VALUE, value)));
-    }
-
-    private static List<JsonNode> items(JsonNode value) {
-        return value.isArray() ? value.valueStream().toList() : value.isMissingNode() ? List.of() : List.of(value);
+    private static Set<JsonNode> valuesOf(Shape shape) {
+        return shape.kind() == Kind.CONST
+                ? Set.of(shape.schema().get("const"))
+                : shape.schema().get("enum").valueStream().collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

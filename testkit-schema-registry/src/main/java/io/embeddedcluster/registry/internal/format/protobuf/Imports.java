@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,8 @@ record Imports(Map<String, FileDescriptor> references) {
             syntax = "proto3";
             package confluent;
             import "google/protobuf/descriptor.proto";
-            message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; }
+            message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; repeated Rule rules = 4; }
+            message Rule { string name = 1; string doc = 2; string expr = 3; string sql = 4; }
             extend google.protobuf.FileOptions { Meta file_meta = 1088; }
             extend google.protobuf.MessageOptions { Meta message_meta = 1088; }
             extend google.protobuf.FieldOptions { Meta field_meta = 1088; }
@@ -65,9 +67,28 @@ record Imports(Map<String, FileDescriptor> references) {
             message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }
             """;
 
+    private static final String VARIANT = """
+            syntax = "proto3";
+            package confluent.type;
+            message Variant { bytes metadata = 1; bytes value = 2; }
+            """;
+
+    /** The clients for other languages than Java have the folder {@code types}. */
+    private static final Map<String, String> OF_CONFLUENT = Map.of(
+            "confluent/meta.proto", META,
+            "confluent/type/decimal.proto", DECIMAL,
+            "confluent/types/decimal.proto", DECIMAL,
+            "confluent/type/variant.proto", VARIANT,
+            "confluent/types/variant.proto", VARIANT);
+
     /** {@return a file with its imports} Throws a {@link RegistryException} if the library finds an error in it. */
     FileDescriptor link(FileDescriptorProto file) {
-        return link(file, file.getDependencyList().stream().map(this::find).toList());
+        Map<String, FileDescriptor> found = new LinkedHashMap<>();
+        return link(
+                file,
+                file.getDependencyList().stream()
+                        .map(path -> found.computeIfAbsent(path, this::find))
+                        .toList());
     }
 
     private static FileDescriptor link(FileDescriptorProto file, List<FileDescriptor> imported) {
@@ -91,8 +112,8 @@ record Imports(Map<String, FileDescriptor> references) {
     }
 
     private static Optional<String> knownText(String path) {
-        if (path.matches("confluent/(meta|types?/decimal)\\.proto")) {
-            return Optional.of(path.contains("meta") ? META : DECIMAL);
+        if (OF_CONFLUENT.containsKey(path)) {
+            return Optional.of(OF_CONFLUENT.get(path));
         }
         try (InputStream text =
                 path.matches("google/type/\\w+\\.proto") ? Imports.class.getResourceAsStream("/" + path) : null) {

@@ -26,6 +26,7 @@ import com.squareup.wire.schema.internal.parser.ReservedElement;
 import com.squareup.wire.schema.internal.parser.ServiceElement;
 import com.squareup.wire.schema.internal.parser.TypeElement;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
+import io.embeddedcluster.registry.internal.format.NameLimit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +57,7 @@ final class ProtoCompiler {
     private static final String NAME = "default";
 
     private static final Pattern MAP = Pattern.compile("map<(\\w+), ?([\\w.]+)>");
-    private static final Pattern EDITION = Pattern.compile("(?m)^\\s*edition\\s*=");
+    private static final Pattern EDITION = Pattern.compile("(?m)^\\h*edition\\s*=");
     private static final Comparator<Location> IN_TEXT =
             Comparator.comparingInt(Location::getLine).thenComparingInt(Location::getColumn);
     private static final Map<String, FieldDescriptorProto.Type> SCALARS = Stream.of(FieldDescriptorProto.Type.values())
@@ -70,6 +71,8 @@ final class ProtoCompiler {
     private final FileDescriptorProto.Builder file =
             FileDescriptorProto.newBuilder().setName(NAME);
     private final List<Consumer<ProtoOptions>> options = new ArrayList<>();
+    private final ProtoLimits limits = new ProtoLimits();
+    private int depth;
 
     ProtoCompiler(Imports imports) {
         this.imports = imports;
@@ -79,6 +82,7 @@ final class ProtoCompiler {
         if (EDITION.matcher(text).find()) {
             throw RegistryException.lacks("Protobuf's editions");
         }
+        ProtoLimits.check(text);
         addFile(ProtoParser.Companion.parse(Location.get(NAME), text));
         FileDescriptor linked = imports.link(file.build());
         ProtoOptions known = new ProtoOptions(linked);
@@ -107,6 +111,7 @@ final class ProtoCompiler {
                 .forEach(path ->
                         file.addWeakDependency(file.getDependencyCount()).addDependency(path));
         String scope = file.getPackage();
+        NameLimit.check(scope);
         later(element.getOptions(), scope, file::getOptionsBuilder);
         element.getTypes().forEach(type -> addType(type, scope, file::addMessageTypeBuilder, file::addEnumTypeBuilder));
         element.getServices().forEach(service -> addService(service, scope, file.addServiceBuilder()));
@@ -131,7 +136,10 @@ final class ProtoCompiler {
         }
     }
 
-    /** The order of the text decides the index of each nested type, and records name their type by this index. */
+    /**
+     * Records name their type by its index among the nested types. Confluent counts only the messages that the text declares, so the entries of maps come
+     * last, unlike with {@code protoc}.
+     */
     private void addMessage(MessageElement element, String scope, DescriptorProto.Builder message) {
         if (!element.getGroups().isEmpty()
                 || element.getOneOfs().stream()
@@ -139,11 +147,11 @@ final class ProtoCompiler {
             throw RegistryException.lacks("Protobuf's groups");
         }
         later(element.getOptions(), scope, message::getOptionsBuilder);
-        SortedMap<Location, Runnable> parts = new TreeMap<>(IN_TEXT);
+        limits.enter(scope, ++depth);
         element.getNestedTypes()
-                .forEach(type -> parts.put(
-                        type.getLocation(),
-                        () -> addType(type, scope, message::addNestedTypeBuilder, message::addEnumTypeBuilder)));
+                .forEach(type -> addType(type, scope, message::addNestedTypeBuilder, message::addEnumTypeBuilder));
+        depth--;
+        SortedMap<Location, Runnable> parts = new TreeMap<>(IN_TEXT);
         element.getFields().forEach(field -> parts.put(field.getLocation(), () -> addMember(field, scope, message)));
         for (OneOfElement oneOf : element.getOneOfs()) {
             int index = message.getOneofDeclCount();
@@ -173,8 +181,9 @@ final class ProtoCompiler {
         addField(element, scope, field);
         Matcher map = MAP.matcher(element.getType());
         if (map.matches()) {
+            limits.count(3);
             DescriptorProto.Builder entry =
-                    message.addNestedTypeBuilder().setName(ProtoNames.camelCase("_" + element.getName()) + "Entry");
+                    message.addNestedTypeBuilder().setName(ProtoNames.entryOf(element.getName()));
             entry.getOptionsBuilder().setMapEntry(true);
             setType(entry.addFieldBuilder().setName("key").setNumber(1).setLabel(Label.LABEL_OPTIONAL), map.group(1));
             setType(entry.addFieldBuilder().setName("value").setNumber(2).setLabel(Label.LABEL_OPTIONAL), map.group(2));
@@ -186,6 +195,7 @@ final class ProtoCompiler {
     }
 
     private void addField(FieldElement element, String scope, FieldDescriptorProto.Builder field) {
+        limits.count(1);
         field.setName(element.getName())
                 .setNumber(element.getTag())
                 .setLabel(
@@ -213,6 +223,8 @@ final class ProtoCompiler {
     }
 
     private void addEnum(EnumElement element, String scope, EnumDescriptorProto.Builder enumeration) {
+        limits.enter(scope + "." + element.getName(), depth);
+        limits.count(element.getConstants().size());
         later(element.getOptions(), scope, enumeration::getOptionsBuilder);
         element.getConstants()
                 .forEach(constant -> later(
@@ -230,6 +242,8 @@ final class ProtoCompiler {
     }
 
     private void addService(ServiceElement element, String scope, ServiceDescriptorProto.Builder service) {
+        limits.enter(scope + "." + element.getName(), depth);
+        limits.count(element.getRpcs().size());
         later(element.getOptions(), scope, service.setName(element.getName())::getOptionsBuilder);
         element.getRpcs()
                 .forEach(rpc -> later(

@@ -21,6 +21,11 @@ final class ProtoNames {
         return AFTER_UNDERSCORE.matcher(name).replaceAll(part -> part.group(1).toUpperCase(Locale.ROOT));
     }
 
+    /** {@return the name of the message that a map field declares} */
+    static String entryOf(String field) {
+        return camelCase("_" + field) + "Entry";
+    }
+
     /** {@return a scalar type, or the full name of a message or an enum with a dot before it} */
     static String typeOf(FieldDescriptor field) {
         return switch (field.getType()) {

@@ -9,10 +9,8 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes a linked file as text, with the full names of all types and without comments. The nested types keep their indexes. */
+/** Writes a linked file as text, with the full names of all types and without comments. */
 final class ProtoPrinter {
 
     private final FileDescriptor file;
@@ -28,9 +26,10 @@ final class ProtoPrinter {
     private final boolean isProto3;
     private final ProtoOptions options;
     private final StringBuilder text = new StringBuilder();
+    private final Set<Descriptor> impliedEntries = new LinkedHashSet<>();
     private int depth;
 
-    /** @param sorts whether imports are sorted by path, and fields by number */
+    /** @param sorts whether the text is normalized: imports are sorted by path and fields by number, and no entry of a map is a message */
     ProtoPrinter(FileDescriptor file, boolean sorts) {
         this.file = file;
         this.sorts = sorts;
@@ -80,44 +79,50 @@ final class ProtoPrinter {
         });
     }
 
-    /** A map declares a nested type. So the nested types before this type must stand before the map. */
     private void members(Descriptor message) {
-        Deque<Descriptor> nested = message.getNestedTypes().stream()
-                .filter(type -> !isEntryOfMap(type, message))
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        List<FieldDescriptor> fields = new ArrayList<>(message.getFields());
-        if (sorts
-                && (nested.isEmpty()
-                        || nested.size() == message.getNestedTypes().size())) {
-            fields.sort(Comparator.comparingInt(FieldDescriptor::getNumber));
-        }
+        List<Descriptor> nested = declaredTypes(message);
         Set<OneofDescriptor> printed = new LinkedHashSet<>();
-        for (FieldDescriptor field : fields) {
-            while (field.isMapField()
-                    && !nested.isEmpty()
-                    && nested.getFirst().getIndex() < field.getMessageType().getIndex()) {
-                message(nested.removeFirst());
-            }
+        for (FieldDescriptor field : inOrder(message.getFields())) {
             OneofDescriptor oneOf = field.getRealContainingOneof();
             if (oneOf == null) {
                 field(field);
             } else if (printed.add(oneOf)) {
                 block("oneof " + oneOf.getName(), () -> {
                     options(oneOf.getOptions());
-                    fields.stream()
-                            .filter(member -> oneOf.equals(member.getContainingOneof()))
-                            .forEach(this::field);
+                    inOrder(oneOf.getFields()).forEach(this::field);
                 });
             }
         }
         nested.forEach(this::message);
     }
 
-    private static boolean isEntryOfMap(Descriptor type, Descriptor owner) {
-        return type.getOptions().getMapEntry()
-                && owner.getFields().stream()
-                        .anyMatch(field ->
-                                field.isMapField() && field.getMessageType().equals(type));
+    private List<FieldDescriptor> inOrder(List<FieldDescriptor> fields) {
+        return sorts
+                ? fields.stream()
+                        .sorted(Comparator.comparingInt(FieldDescriptor::getNumber))
+                        .toList()
+                : fields;
+    }
+
+    /**
+     * Java's clients count the messages in the text, and their serializers send the entry of a map as a message. So an entry before another message must stay
+     * a message, or that message would get another index. A serializer that normalizes does not count the entries.
+     */
+    private List<Descriptor> declaredTypes(Descriptor message) {
+        Set<Descriptor> entries = message.getFields().stream()
+                .filter(field -> field.isMapField()
+                        && field.getMessageType().getName().equals(ProtoNames.entryOf(field.getName())))
+                .map(FieldDescriptor::getMessageType)
+                .collect(Collectors.toSet());
+        List<Descriptor> declared = new ArrayList<>();
+        for (Descriptor type : message.getNestedTypes().reversed()) {
+            if (entries.contains(type) && (sorts || declared.isEmpty())) {
+                impliedEntries.add(type);
+            } else {
+                declared.add(type);
+            }
+        }
+        return declared.reversed();
     }
 
     private void field(FieldDescriptor field) {
@@ -133,7 +138,7 @@ final class ProtoPrinter {
     }
 
     private String labelAndType(FieldDescriptor field) {
-        if (field.isMapField()) {
+        if (field.isMapField() && impliedEntries.contains(field.getMessageType())) {
             return field.getMessageType().getFields().stream()
                     .map(ProtoNames::typeOf)
                     .collect(Collectors.joining(", ", "map<", ">"));

@@ -4,11 +4,14 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +37,9 @@ final class ProtobufComparison {
             Set.of(FieldDescriptor.Type.STRING, FieldDescriptor.Type.BYTES));
 
     private final List<String> obstacles = new ArrayList<>();
-    private final Set<List<Descriptor>> compared = new LinkedHashSet<>();
+    private final Deque<Pair> pending = new ArrayDeque<>();
+
+    private record Pair(Descriptor reader, Descriptor writer) {}
 
     List<String> obstacles(FileDescriptor reader, FileDescriptor writer) {
         if (!reader.getPackage().equals(writer.getPackage())) {
@@ -42,6 +47,15 @@ final class ProtobufComparison {
                     + "' for the writer");
         }
         compareMessages(reader::findMessageTypeByName, writer.getMessageTypes());
+        Set<Pair> compared = new LinkedHashSet<>();
+        while (!pending.isEmpty()) {
+            Pair pair = pending.removeFirst();
+            if (compared.add(pair)) {
+                compareFields(pair.reader(), pair.writer());
+                compareMessages(
+                        pair.reader()::findNestedTypeByName, pair.writer().getNestedTypes());
+            }
+        }
         return List.copyOf(obstacles);
     }
 
@@ -54,21 +68,18 @@ final class ProtobufComparison {
             if (read == null) {
                 obstacles.add("the reader lacks the message " + written.getFullName());
             } else {
-                compareFields(read, written);
-                compareMessages(read::findNestedTypeByName, written.getNestedTypes());
+                pending.add(new Pair(read, written));
             }
         }
     }
 
     private void compareFields(Descriptor reader, Descriptor writer) {
-        if (!compared.add(List.of(reader, writer))) {
-            return;
-        }
+        Set<String> oneOfs =
+                reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
+        writer.getRealOneofs().forEach(oneOf -> requireMembers(oneOf, reader, oneOfs.contains(oneOf.getName())));
         for (FieldDescriptor written : writer.getFields()) {
             FieldDescriptor read = reader.findFieldByNumber(written.getNumber());
-            if (written.getRealContainingOneof() != null && (read == null || read.getRealContainingOneof() == null)) {
-                refuse(written, "has left its oneof");
-            } else if (written.isRequired() != (read != null && read.isRequired())) {
+            if (written.isRequired() != (read != null && read.isRequired())) {
                 refuse(written, "is required on only one side");
             } else if (read != null) {
                 compareTypes(read, written);
@@ -84,8 +95,8 @@ final class ProtobufComparison {
         boolean areMessages =
                 read.getType() == FieldDescriptor.Type.MESSAGE && written.getType() == FieldDescriptor.Type.MESSAGE;
         boolean isSameType = areMessages
-                ? (read.isMapField() && written.isMapField())
-                        || ProtoNames.typeOf(read).equals(ProtoNames.typeOf(written))
+                ? read.isMapField() == written.isMapField()
+                        && (read.isMapField() || nameInPackage(read).equals(nameInPackage(written)))
                 : read.getType() == written.getType()
                         || GROUPS.stream()
                                 .anyMatch(group -> group.contains(read.getType()) && group.contains(written.getType()));
@@ -95,10 +106,33 @@ final class ProtobufComparison {
                     "is " + ProtoNames.typeOf(read) + " for the reader, and " + ProtoNames.typeOf(written)
                             + " for the writer");
         } else if (areMessages) {
-            compareFields(
-                    read.getMessageType(), written.getMessageType()); // It can come from another version of an import.
+            // The type can come from another version of an import.
+            pending.add(new Pair(read.getMessageType(), written.getMessageType()));
         } else if (read.isRepeated() != written.isRepeated() && (read.isPackable() || written.isPackable())) {
             refuse(written, "is a number that is repeated on only one side");
+        }
+    }
+
+    /** The type of a field may move to another package. */
+    private static String nameInPackage(FieldDescriptor field) {
+        Descriptor type = field.getMessageType();
+        String inPackage = type.getFile().getPackage();
+        return type.getFullName().substring(inPackage.isEmpty() ? 0 : inPackage.length() + 1);
+    }
+
+    /**
+     * A oneof that keeps its name must keep its fields. Confluent's newest releases let a field move out, but 8.3.0 and older releases do not. A oneof that
+     * loses its name must keep all of its fields in the message, or none.
+     */
+    private void requireMembers(OneofDescriptor oneOf, Descriptor reader, boolean keepsName) {
+        boolean keepsAField =
+                oneOf.getFields().stream().anyMatch(written -> reader.findFieldByNumber(written.getNumber()) != null);
+        for (FieldDescriptor written : oneOf.getFields()) {
+            FieldDescriptor read = reader.findFieldByNumber(written.getNumber());
+            OneofDescriptor home = read == null ? null : read.getRealContainingOneof();
+            if (keepsName ? home == null || !home.getName().equals(oneOf.getName()) : keepsAField && read == null) {
+                refuse(written, "has left its oneof");
+            }
         }
     }
 

@@ -36,6 +36,7 @@ public final class ProtobufFormat implements Format {
             if (!file.getUnknownFields().isEmpty()) {
                 throw RegistryException.invalidSchema("the Base64 is no FileDescriptorProto");
             }
+            new ProtoLimits().check(file);
             return file;
         } catch (InvalidProtocolBufferException e) {
             throw RegistryException.invalidSchema("the Base64 is no FileDescriptorProto: " + e.getMessage());

@@ -25,6 +25,11 @@ record ProtobufSchema(FileDescriptor file) implements ParsedSchema {
     }
 
     @Override
+    public String identity() {
+        return text();
+    }
+
+    @Override
     public Optional<String> textAs(String form) {
         return Optional.of(form)
                 .filter("serialized"::equals)
@@ -33,7 +38,16 @@ record ProtobufSchema(FileDescriptor file) implements ParsedSchema {
 
     @Override
     public List<String> obstaclesToReading(ParsedSchema writer) {
-        return new ProtobufComparison().obstacles(file, ((ProtobufSchema) writer).file());
+        return new ProtobufComparison().obstacles(fileOfTypes(), ((ProtobufSchema) writer).fileOfTypes());
+    }
+
+    /** A file that has no types and one public import stands for the imported file. */
+    private FileDescriptor fileOfTypes() {
+        return file.getMessageTypes().isEmpty()
+                        && file.getEnumTypes().isEmpty()
+                        && file.getPublicDependencies().size() == 1
+                ? file.getPublicDependencies().getFirst()
+                : file;
     }
 
     /** The message has Protobuf's text format, on one line. */
@@ -55,7 +69,7 @@ record ProtobufSchema(FileDescriptor file) implements ParsedSchema {
     /** A record begins with the indexes that lead to its type: their number, and then each index. No index stands for the first type. */
     private Descriptor readType(CodedInputStream bytes) throws IOException {
         int count = bytes.readSInt32();
-        Descriptor type = file.getMessageTypes().get(count == 0 ? 0 : bytes.readSInt32());
+        Descriptor type = fileOfTypes().getMessageTypes().get(count == 0 ? 0 : bytes.readSInt32());
         for (int level = 1; level < count; level++) {
             type = type.getNestedTypes().get(bytes.readSInt32());
         }
