@@ -11,7 +11,6 @@ import io.embeddedcluster.internal.explore.summary.Summary;
 import io.embeddedcluster.internal.explore.summary.SummaryFile;
 import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.support.RegistryDecoder;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +118,8 @@ class SkippedRecordsTest {
                 try {
                     shipped.add(decoder.decode(order.value()));
                 } catch (IOException unreadable) {
-                    if (knowsOutages && !(unreadable instanceof FileNotFoundException)) {
+                    if (knowsOutages
+                            && !(unreadable instanceof RegistryDecoder.Refusal refusal && refusal.status() == 404)) {
                         consumer.seek(new TopicPartition(order.topic(), order.partition()), order.offset());
                         return;
                     }

@@ -1,10 +1,9 @@
 package io.embeddedcluster.support;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,12 +21,31 @@ public final class RegistryDecoder {
     public static final List<Duration> USUAL_PAUSES =
             List.of(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4));
 
+    private static final Set<Integer> RETRIED_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int PREFIX_BYTES = 5;
 
     private final String url;
     private final List<Duration> pauses;
     private final Set<Integer> knownIds = new HashSet<>();
+
+    /** An answer with an error. It stands for Confluent's {@code RestClientException}. */
+    public static final class Refusal extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final int status;
+
+        private Refusal(int status) {
+            super("the registry has answered with the status " + status);
+            this.status = status;
+        }
+
+        /** {@return the HTTP status} */
+        public int status() {
+            return status;
+        }
+    }
 
     /** Makes a decoder with a cold cache, which repeats a failed request after each of the pauses. */
     public RegistryDecoder(String url, List<Duration> pauses) {
@@ -48,8 +66,8 @@ public final class RegistryDecoder {
     /**
      * Returns the document of a record.
      *
-     * @throws FileNotFoundException if the registry does not know the id
-     * @throws IOException if each attempt has failed for another reason
+     * @throws Refusal if the registry has answered the last attempt with an error
+     * @throws IOException if the last attempt has got no answer
      */
     public String decode(byte[] record) throws IOException {
         int id = ByteBuffer.wrap(record).getInt(1);
@@ -58,7 +76,8 @@ public final class RegistryDecoder {
                 fetch(id);
                 knownIds.add(id);
             } catch (IOException failure) {
-                if (failure instanceof FileNotFoundException || attempt == pauses.size()) {
+                if ((failure instanceof Refusal refusal && !RETRIED_STATUSES.contains(refusal.status()))
+                        || attempt == pauses.size()) {
                     throw failure;
                 }
                 pause(pauses.get(attempt));
@@ -68,9 +87,13 @@ public final class RegistryDecoder {
     }
 
     private void fetch(int id) throws IOException {
-        URLConnection call = URI.create(url + "/schemas/ids/" + id).toURL().openConnection();
+        HttpURLConnection call = (HttpURLConnection)
+                URI.create(url + "/schemas/ids/" + id).toURL().openConnection();
         call.setConnectTimeout(TIMEOUT_MILLIS);
         call.setReadTimeout(TIMEOUT_MILLIS);
+        if (call.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST) {
+            throw new Refusal(call.getResponseCode());
+        }
         try (InputStream schema = call.getInputStream()) {
             byte[] unusedSchema = schema.readAllBytes();
         }

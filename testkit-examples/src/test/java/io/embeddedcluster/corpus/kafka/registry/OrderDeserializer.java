@@ -1,15 +1,21 @@
 package io.embeddedcluster.corpus.kafka.registry;
 
 import io.embeddedcluster.support.RegistryDecoder;
-import java.io.FileNotFoundException;
+import io.embeddedcluster.support.RegistryDecoder.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.Deserializer;
 
-/** Throws the same class for a lost connection and for an unknown id, as Confluent's deserializer does. */
+/** Throws the exceptions of Confluent's deserializer. So a lost connection and an unknown id give the same class. */
 final class OrderDeserializer implements Deserializer<String> {
+
+    private static final String FAILURE = "Error retrieving the schema";
 
     private final RegistryDecoder decoder;
 
@@ -17,20 +23,30 @@ final class OrderDeserializer implements Deserializer<String> {
         decoder = new RegistryDecoder(url.toString(), pauses);
     }
 
-    /** {@return whether the registry has given no verdict on the record} */
+    /** {@return whether the registry has given no verdict on the record} The exception for the status 429 has no cause, so its class must decide. */
     static boolean isOutage(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return cause instanceof IOException
-                ? !(cause instanceof FileNotFoundException)
-                : cause != null && isOutage(cause);
+        return switch (failure) {
+            case null -> false;
+            case RetriableException _ -> true;
+            case Refusal refusal -> refusal.status() == 408 || refusal.status() == 429 || refusal.status() >= 500;
+            case IOException _ -> true;
+            default -> isOutage(failure.getCause());
+        };
     }
 
     @Override
     public String deserialize(String topic, byte[] record) {
         try {
             return decoder.decode(record);
+        } catch (Refusal refusal) {
+            throw switch (refusal.status()) {
+                case 429 -> new ThrottlingQuotaExceededException(refusal.getMessage());
+                case 408, 500, 503, 504 -> new TimeoutException(FAILURE, refusal);
+                case 502 -> new DisconnectException(FAILURE, refusal);
+                default -> new SerializationException(FAILURE, refusal);
+            };
         } catch (IOException failure) {
-            throw new SerializationException("Error retrieving the schema", failure);
+            throw new SerializationException(FAILURE, failure);
         }
     }
 }
