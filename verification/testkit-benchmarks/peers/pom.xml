@@ -34,6 +34,7 @@
     <module>testkit-registry.xml</module>
     <module>apicurio.xml</module>
     <module>testkit-sql.xml</module>
+    <module>growth.xml</module>
   </modules>
 
   <properties>

@@ -1,5 +1,6 @@
 package io.embeddedcluster.benchmark;
 
+import io.embeddedcluster.benchmark.growth.Scenario;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Figure;
 import io.embeddedcluster.benchmark.row.Row;
@@ -20,6 +21,7 @@ import java.util.concurrent.FutureTask;
  * gets the medians if all rows and peers are measured. Otherwise they are printed.
  *
  * <p>System properties, all optional: {@code benchmark.rows} and {@code benchmark.peers} contain names, separated by commas.
+ * {@code benchmark.scenarios} names {@linkplain Scenario scenarios} of the table of growth.
  * {@code benchmark.rounds} is at least 1, and by default {@link Table#roundCount()}.
  * {@code benchmark.classes} is a class path that comes before the testkit's jar.
  * {@code benchmark.tables} selects whole {@linkplain Table tables}, which the README gets if no other property is set.
@@ -27,6 +29,9 @@ import java.util.concurrent.FutureTask;
 public final class Benchmark {
 
     private static final String TABLES = "benchmark.tables";
+    private static final String ROWS = "benchmark.rows";
+    private static final String PEERS = "benchmark.peers";
+    private static final String SCENARIOS = "benchmark.scenarios";
 
     /** If a peer has spent this time on a row, it gets no further round. A slow row already repeats its work within one JVM. */
     private static final Duration ENOUGH = Duration.ofSeconds(12);
@@ -57,12 +62,17 @@ public final class Benchmark {
     }
 
     private static void run(Path module) throws Exception {
-        List<Row> rows = selected("benchmark.rows", Row.values());
-        List<Peer> peers = selected("benchmark.peers", Peer.values());
-        List<Table> tables = selected(TABLES, Table.values());
+        List<Row> rows = selected(ROWS, Row.values());
+        List<Peer> peers = selected(PEERS, Peer.values());
+        List<Table> tables =
+                System.getProperty(SCENARIOS) == null ? selected(TABLES, Table.values()) : List.of(Table.GROWTH);
         FreshJvm jvm = new FreshJvm(module.resolve("peers/target"), classes());
         UserTests userTests = new UserTests(module.toAbsolutePath(), newerClasses());
         for (Table table : tables) {
+            if (table == Table.GROWTH) {
+                measureGrowth(module, jvm);
+                continue;
+            }
             Benchmark benchmark = new Benchmark(jvm, userTests, table);
             for (int round = 0; round < rounds(table); round++) {
                 benchmark.measureRound(rows, peers);
@@ -72,6 +82,15 @@ public final class Benchmark {
             } else if (!benchmark.results.lines().isEmpty()) {
                 System.out.println(MarkdownTable.of(benchmark.results));
             }
+        }
+    }
+
+    /** A choice of rows or peers leaves this table out, because it has neither. */
+    private static void measureGrowth(Path module, FreshJvm jvm) throws IOException, InterruptedException {
+        if (areTablesWhole()) {
+            new Readme(module).write(Table.GROWTH, GrowthTable.measure(jvm, List.of(Scenario.values())));
+        } else if (System.getProperty(ROWS) == null && System.getProperty(PEERS) == null) {
+            System.out.println(GrowthTable.measure(jvm, selected(SCENARIOS, Scenario.values())));
         }
     }
 

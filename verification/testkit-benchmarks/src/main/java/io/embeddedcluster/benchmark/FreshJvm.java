@@ -40,25 +40,36 @@ final class FreshJvm {
      * @throws IllegalStateException with the end of the output, if the JVM fails or takes too long
      */
     List<Figure> measure(Row row, Peer peer) throws IOException, InterruptedException {
+        return run(row.jvmOptions(), peer.classPath(), peer == Peer.POSTGRES, FreshJvm.class, row.name(), peer.name())
+                .stream()
+                .map(Figure::parse)
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /**
+     * Runs a main class, and returns the lines of its output.
+     *
+     * @param classPath the name of a POM in the folder {@code peers}, without its extension
+     * @throws IllegalStateException with the end of the output, if the JVM fails or takes too long
+     */
+    List<String> run(List<String> options, String classPath, boolean hasPostgres, Class<?> main, String... arguments)
+            throws IOException, InterruptedException {
         try (WorkFolder folder = WorkFolder.create()) {
             List<String> command = new ArrayList<>();
             command.add(Java.PROGRAM);
-            command.addAll(row.jvmOptions());
+            command.addAll(options);
             command.addAll(List.of(
                     // PostgreSQL runs as another user than root, and removes its files after its JVM.
-                    "-Djava.io.tmpdir=" + (peer == Peer.POSTGRES ? folder.path().getParent() : folder.path()),
+                    "-Djava.io.tmpdir=" + (hasPostgres ? folder.path().getParent() : folder.path()),
                     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                     "-Drocketmq.namesrv.domain=127.0.0.1",
                     "-D" + Peer.FOLDER + "=" + peers.toAbsolutePath(),
                     "-classpath",
-                    classes + File.pathSeparator + Files.readString(peers.resolve("peer-" + peer.classPath() + ".txt")),
-                    FreshJvm.class.getName(),
-                    row.name(),
-                    peer.name()));
-            return folder.run(new ProcessBuilder(command), LIMIT).stream()
-                    .map(Figure::parse)
-                    .flatMap(Optional::stream)
-                    .toList();
+                    classes + File.pathSeparator + Files.readString(peers.resolve("peer-" + classPath + ".txt")),
+                    main.getName()));
+            command.addAll(List.of(arguments));
+            return folder.run(new ProcessBuilder(command), LIMIT);
         }
     }
 

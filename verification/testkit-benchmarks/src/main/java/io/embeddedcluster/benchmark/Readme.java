@@ -23,17 +23,21 @@ final class Readme {
             Files.writeString(module.resolve("results.svg"), Plot.of(results));
             picture = "![How many times better the testkit is](results.svg)\n\n";
         }
+        write(table, picture + MarkdownTable.of(results));
+    }
+
+    /** Replaces one table on the page with this Markdown, and renews the highlights. */
+    void write(Table table, String markdown) throws IOException {
         replace(
                 module.resolve("README.md"),
                 table.toString(),
                 String.format(
                         Locale.ROOT,
-                        "Measured on %s, with %d cores and JDK %s.%n%n%s%s",
+                        "Measured on %s, with %d cores and JDK %s.%n%n%s",
                         LocalDate.now(ZoneOffset.UTC),
                         Runtime.getRuntime().availableProcessors(),
                         Runtime.version().feature(),
-                        picture,
-                        MarkdownTable.of(results)));
+                        markdown));
         String page = Files.readString(module.resolve("README.md"));
         replace(module.resolve("README.md"), "highlights", Highlights.all(page));
         replace(module.resolve("../../README.md"), "results", Highlights.first(page));

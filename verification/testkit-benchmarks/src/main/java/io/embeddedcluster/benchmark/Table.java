@@ -18,6 +18,7 @@ enum Table {
     MAINTENANCE,
     REDIS,
     RABBITMQ,
+    GROWTH,
     FIND,
     EXPLORE,
     RESULTS;

@@ -2,6 +2,7 @@ package io.embeddedcluster.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.benchmark.growth.Scenario;
 import io.embeddedcluster.benchmark.peer.Peer;
 import io.embeddedcluster.benchmark.row.Figure;
 import io.embeddedcluster.benchmark.row.Row;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReadmeTest {
@@ -20,7 +22,9 @@ class ReadmeTest {
 
     @Test
     void tableNamesOnlyRowsThatCanBeMeasuredAgain() throws IOException {
-        List<String> rows = Arrays.stream(Row.values()).map(Row::toString).toList();
+        List<String> rows = Stream.concat(Arrays.stream(Row.values()), Arrays.stream(Scenario.values()))
+                .map(Object::toString)
+                .toList();
         String page = Files.readString(Path.of("README.md"));
         assertThat(FIRST_COLUMN.matcher(page).results().map(row -> row.group(1)))
                 .isSubsetOf(rows);
