@@ -179,6 +179,10 @@ final class Exchange {
         }
     }
 
+    int requestBytes() {
+        return call.bytes().limit();
+    }
+
     boolean isDropped() {
         return gate == Gate.DROPPED;
     }

@@ -2,8 +2,10 @@ package io.embeddedcluster.internal.http;
 
 import io.embeddedcluster.fault.ClusterNode;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.Engine;
 import io.embeddedcluster.internal.engine.process.ClientRelay;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.journal.Wakeups;
 import java.util.List;
@@ -28,6 +30,13 @@ public final class HttpStub {
          */
         boolean have(String peer, String method, String target);
     }
+
+    /**
+     * The size of all requests that one link holds at the same time. They may also fill at most an eighth of the heap. A further large
+     * request and the rest of its connection pass as bytes, so they are no moments for faults.
+     */
+    @Limit("HTTP links")
+    private static final int MOST_HELD_BYTES = 1 << 30;
 
     private final TestCalls ofTest;
     private final Map<String, StubConnection> byPeer = new ConcurrentHashMap<>();
@@ -88,6 +97,11 @@ public final class HttpStub {
 
     boolean isOfTest(String peer, HttpCall call) {
         return ofTest.have(peer, call.method(), call.head().target()) || call.isForAdmin();
+    }
+
+    /** {@return whether the requests of all connections fit into the heap} Threading: the event loop of the link. */
+    boolean hasRoom() {
+        return byPeer.values().stream().mapToLong(StubConnection::heldBytes).sum() <= HeapShare.limit(MOST_HELD_BYTES);
     }
 
     boolean isConnected(String peer) {

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.http;
 
-import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import io.embeddedcluster.internal.host.live.http.HttpReader;
 import io.embeddedcluster.internal.passage.WaitingBytes;
@@ -12,7 +13,11 @@ import java.util.regex.Pattern;
 /** Collects the bytes of one request. A fault needs the whole request, because the stub must see all of it or nothing. */
 final class IncomingRequest {
 
-    /** The link keeps no larger request or answer. */
+    /**
+     * The size of one request that the link reads, and of one answer that it keeps for a repeat. A larger request and the rest of its
+     * connection pass as bytes, so they are no moments for faults.
+     */
+    @Limit("HTTP links")
     static final int MOST_BYTES = 16 << 20;
 
     static final String OTHER_PROTOCOL = "a connection has another protocol than HTTP/1.1";
@@ -23,8 +28,11 @@ final class IncomingRequest {
             Pattern.compile("(?i)\r\n(upgrade:|http2-settings:|connection:[^\r]*upgrade)[^\r]*");
 
     private final WaitingBytes bytes = new WaitingBytes();
-    private final WaitingBytes body = new WaitingBytes();
-    private final HttpReader reader = HttpReader.ofRequest(body::add);
+
+    /** The body without the framing of its chunks. A body with a known length is the end of the {@link #bytes}. */
+    private final WaitingBytes unchunked = new WaitingBytes();
+
+    private final HttpReader reader = HttpReader.ofRequest(this::keepIfChunked);
     private boolean hasGotContinue;
 
     /** Takes the bytes of this request, and returns why the connection must pass as bytes from now on, if it must. */
@@ -39,6 +47,12 @@ final class IncomingRequest {
             return Optional.of(OTHER_PROTOCOL);
         }
         return reader.head().flatMap(this::obstacle);
+    }
+
+    private void keepIfChunked(ByteBuffer piece) {
+        if (reader.head().orElseThrow().lengthBytes() < 0) {
+            unchunked.add(piece);
+        }
     }
 
     private Optional<String> obstacle(HttpHead head) {
@@ -66,26 +80,36 @@ final class IncomingRequest {
         return bytes.waiting();
     }
 
+    /** {@return how many bytes of the heap this request fills so far} */
+    int heldBytes() {
+        return bytes.sizeBytes() + unchunked.sizeBytes();
+    }
+
     /** {@return the request, if it is complete} */
     Optional<HttpCall> call() {
         return reader.head().filter(_ -> reader.isComplete()).map(this::call);
     }
 
     private HttpCall call(HttpHead head) {
-        String text = RecordText.of(body.waiting());
+        ByteBuffer body = head.lengthBytes() < 0
+                ? unchunked.waiting()
+                : bytes().position(bytes.sizeBytes() - (int) head.lengthBytes()).slice();
+        String text = BodyText.of(body);
         return new HttpCall(
                 head,
                 text,
-                RequestIdentity.of(head, body.waiting(), text),
+                RequestIdentity.of(head, body, text),
                 head.header("upgrade").equals(HTTP_2) ? withoutOfferOfHttp2() : bytes(),
                 hasGotContinue);
     }
 
     /** The JDK's client offers HTTP/2 by default, and WireMock accepts. A server may ignore this offer, so the client must bear HTTP/1.1. */
     private ByteBuffer withoutOfferOfHttp2() {
-        String text = StandardCharsets.ISO_8859_1.decode(bytes()).toString();
-        int endOfHead = Math.max(0, text.indexOf("\r\n\r\n"));
-        return StandardCharsets.ISO_8859_1.encode(
-                OFFER_OF_HTTP_2.matcher(text.substring(0, endOfHead)).replaceAll("") + text.substring(endOfHead));
+        ByteBuffer all = bytes();
+        int headBytes = Math.max(0, BodyText.indexOf(all, "\r\n\r\n", 0));
+        String head = OFFER_OF_HTTP_2
+                .matcher(BodyText.latin1(all.slice(0, headBytes)))
+                .replaceAll("");
+        return Buffers.joined(StandardCharsets.ISO_8859_1.encode(head), all.position(headBytes));
     }
 }

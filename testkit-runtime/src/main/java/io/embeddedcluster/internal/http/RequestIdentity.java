@@ -1,9 +1,9 @@
 package io.embeddedcluster.internal.http;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.history.RecordText;
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  */
 public record RequestIdentity(String request, Optional<String> key, String sender, String contents) {
 
-    /** A key lies near the beginning of a body, and an upload must not become slow. */
+    /** The beginning of a body in which the link looks for an idempotency key. It does not see a later key. */
+    @Limit("HTTP links")
     private static final int MOST_SEARCHED_BYTES = 1 << 20;
 
     private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
@@ -66,7 +67,7 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                 head.method() + " " + head.target(),
                 HttpCall.SAFE.contains(head.method()) ? Optional.empty() : key(head, body, text),
                 sender(head),
-                boundary.find() ? RecordText.of(latin1(body).replace(boundary.group(1), "")) : text);
+                boundary.find() ? BodyText.without(body, boundary.group(1)) : text);
     }
 
     private static Optional<String> key(HttpHead head, ByteBuffer body, String contents) {
@@ -74,14 +75,39 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                 .filter(header -> KEY_IN_HEADER.matcher(header.getKey()).matches())
                 .map(Map.Entry::getValue);
         String fields = head.target() + " "
-                + latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES)));
-        Stream<String> inFields = KEY_IN_FIELD.matcher(fields).results().map(field -> field.group(1));
+                + BodyText.latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES)));
+        Stream<String> inFields = values(KEY_IN_FIELD, fields);
         // With another body, the same request id is another request, and no misuse of a key.
-        Stream<String> ids = REQUEST_ID.matcher(fields).results().limit(1).map(id -> id.group(1) + contents);
+        Stream<String> ids = values(REQUEST_ID, fields).limit(1).map(id -> id + contents);
         List<String> named =
                 Stream.concat(inHeaders, inFields).filter(key -> !key.isBlank()).toList();
         List<String> keys = named.isEmpty() ? ids.toList() : named;
         return keys.isEmpty() ? Optional.empty() : Optional.of(RecordText.of(String.join(" ", keys)));
+    }
+
+    /** {@return the first group of each match} The pattern runs only where a name can begin, because it is slow in a large body. */
+    private static Stream<String> values(Pattern field, String fields) {
+        Matcher matcher = field.matcher(fields).useTransparentBounds(true);
+        Stream.Builder<String> values = Stream.builder();
+        for (int index = 0; index < fields.length(); index++) {
+            if (beginsName(fields, index)
+                    && matcher.region(index, fields.length()).lookingAt()) {
+                values.add(matcher.group(1));
+                index = matcher.end() - 1;
+            }
+        }
+        return values.build();
+    }
+
+    private static boolean beginsName(String fields, int index) {
+        String word = switch (fields.charAt(index)) {
+            case 'i', 'I' -> "idempoten";
+            case 'r', 'R' -> "request";
+            case 'c', 'C' -> "client";
+            case 'd', 'D' -> "dedup";
+            default -> "";
+        };
+        return !word.isEmpty() && fields.regionMatches(true, index, word, 0, word.length());
     }
 
     private static String sender(HttpHead head) {
@@ -92,10 +118,6 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                         + PARAMETER_OF_ATTEMPT.matcher(header.getValue()).replaceAll(""))
                 .sorted()
                 .collect(Collectors.joining("\n")));
-    }
-
-    private static String latin1(ByteBuffer bytes) {
-        return StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
     }
 
     /** {@return whether this request repeats another request} A key counts more than a login, which a client can renew between two attempts. */

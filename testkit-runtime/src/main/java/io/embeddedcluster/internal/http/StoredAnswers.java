@@ -1,5 +1,7 @@
 package io.embeddedcluster.internal.http;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -21,10 +23,19 @@ import java.util.function.Predicate;
  */
 final class StoredAnswers {
 
-    /** Beyond these limits, the oldest answers go. */
+    /**
+     * The answers that one link keeps for repeats of their requests. Beyond the limit, it forgets the oldest answer, whose repeat reaches the
+     * stub.
+     */
+    @Limit("HTTP links")
     private static final int MOST_ANSWERS = 1_000;
 
-    private static final long MOST_BYTES = 4L * IncomingRequest.MOST_BYTES;
+    /**
+     * The size of all answers that one link keeps for repeats. They may also fill at most an eighth of the heap. Beyond the limit, the link
+     * forgets the oldest answer.
+     */
+    @Limit("HTTP links")
+    private static final int MOST_BYTES = 64 << 20;
 
     private final Predicate<String> doesRepeatOnce;
     private final List<Answer> oldestFirst = new ArrayList<>();
@@ -74,7 +85,7 @@ final class StoredAnswers {
         long sizeBytes = oldestFirst.stream()
                 .mapToLong(answer -> answer.bytes.sizeBytes())
                 .sum();
-        while (oldestFirst.size() > MOST_ANSWERS || sizeBytes > MOST_BYTES) {
+        while (oldestFirst.size() > MOST_ANSWERS || sizeBytes > HeapShare.limit(MOST_BYTES)) {
             sizeBytes -= oldestFirst.removeFirst().bytes.sizeBytes();
         }
     }

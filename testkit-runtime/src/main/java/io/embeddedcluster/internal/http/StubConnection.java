@@ -12,6 +12,9 @@ import java.util.function.Function;
 /** The connection of one client to a stub. Its requests pass one by one. If the link cannot read a request, all further data passes as bytes. */
 final class StubConnection implements StreamHandler {
 
+    /** A smaller request always has room. */
+    private static final int LARGE_BYTES = 256 << 10;
+
     final Host host;
     final HttpStub stub;
     final Stream client;
@@ -52,6 +55,9 @@ final class StubConnection implements StreamHandler {
 
     private boolean takeRequest() {
         unreadReason = unreadReason.or(() -> incoming.read(unread));
+        if (unreadReason.isEmpty() && incoming.heldBytes() > LARGE_BYTES && !stub.hasRoom()) {
+            unreadReason = Optional.of("large requests at the same time would fill the heap (expected: a larger -Xmx)");
+        }
         if (unreadReason.isPresent()) {
             passUnread(unreadReason.get());
             return false;
@@ -66,6 +72,11 @@ final class StubConnection implements StreamHandler {
             exchange.begin();
         });
         return next.isPresent();
+    }
+
+    /** {@return how many bytes of the heap the requests of this connection fill} */
+    long heldBytes() {
+        return (long) incoming.heldBytes() + present.map(Exchange::requestBytes).orElse(0);
     }
 
     private void passUnread(String reason) {

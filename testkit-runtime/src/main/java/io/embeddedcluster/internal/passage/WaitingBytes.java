@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 /** The bytes of one direction of a connection that have arrived, and have not passed yet. It changes no byte. Threading: one thread. */
 public class WaitingBytes {
 
+    private static final int MOST_DOUBLED_BYTES = 4 << 20;
+
     private ByteBuffer bytes = ByteBuffer.allocate(0);
 
     /** Appends bytes, which the caller must not modify afterwards. */
@@ -15,12 +17,17 @@ public class WaitingBytes {
             return;
         }
         if (bytes.capacity() - bytes.limit() < countBytes) {
-            bytes = ByteBuffer.allocate(2 * bytes.remaining() + countBytes)
+            bytes = ByteBuffer.allocate(bytes.remaining() + countBytes + reserveBytes())
                     .put(bytes)
                     .flip();
         }
         int end = bytes.limit();
         bytes.limit(end + countBytes).put(end, more, more.position(), countBytes);
+    }
+
+    /** A large buffer grows by a quarter, because the heap must hold the old buffer and the new buffer at the same time. */
+    private int reserveBytes() {
+        return Math.max(Math.min(bytes.remaining(), MOST_DOUBLED_BYTES), bytes.remaining() / 4);
     }
 
     /** {@return how many bytes wait} */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.host.live.http;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -30,6 +31,11 @@ import java.util.function.Consumer;
  */
 public final class HttpReader {
 
+    /**
+     * The size of the first line of a request or an answer, and of its headers. After a larger head, the rest of the connection passes as
+     * bytes.
+     */
+    @Limit("HTTP links")
     private static final int MOST_HEAD_BYTES = 256 << 10;
 
     /** One step of a decoder, which needs no channel for it. */
