@@ -8,13 +8,11 @@ import io.embeddedcluster.internal.fault.ForwardingCluster;
 import io.embeddedcluster.internal.fault.ReplicaSetHandle;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.rocketmq.internal.catalog.NodeFaults;
-import io.embeddedcluster.rocketmq.internal.check.MessageText;
 import io.embeddedcluster.rocketmq.internal.engine.RocketMqEngine;
-import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
+import io.embeddedcluster.rocketmq.internal.engine.TopicBodies;
 import io.embeddedcluster.rocketmq.internal.store.SystemTopics;
 import io.embeddedcluster.world.ReplicaSet;
 import io.embeddedcluster.world.RunningCluster;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -106,9 +104,10 @@ public final class RocketMqCluster extends ForwardingCluster implements RunningC
      * due, and the message of a transaction after its commit.
      *
      * @throws IllegalArgumentException if no master has the topic
+     * @throws IllegalStateException if the bodies would fill more than a quarter of the heap
      */
     public List<String> messages(String topic) {
-        List<String> bodies = bodies(topic);
+        List<String> bodies = TopicBodies.of(engine, topic);
         if (bodies.isEmpty()
                 && !engine.awaitMasters(node -> node.broker().topics().find(topic) != null)
                         .contains(true)) {
@@ -120,18 +119,7 @@ public final class RocketMqCluster extends ForwardingCluster implements RunningC
 
     /** {@return the bodies of the messages that a consumer group has given up, oldest first} */
     public List<String> deadLetters(String consumerGroup) {
-        return bodies(SystemTopics.DEAD_LETTER_PREFIX + consumerGroup);
-    }
-
-    private List<String> bodies(String topic) {
-        return engine.awaitMasters(node -> node.broker().store().messages(topic)).stream()
-                .flatMap(List::stream)
-                .sorted(
-                        groups().size() == 1
-                                ? Comparator.comparingLong(StoredMessage::logOffset)
-                                : Comparator.comparingLong(StoredMessage::storeMillis))
-                .map(stored -> MessageText.body(stored.message()))
-                .toList();
+        return TopicBodies.of(engine, SystemTopics.DEAD_LETTER_PREFIX + consumerGroup);
     }
 
     /** {@return how many consumers of a group the masters know} */

@@ -1,8 +1,10 @@
 package io.embeddedcluster.rocketmq;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.fault.RunningClusters;
 import io.embeddedcluster.internal.history.HistorySetting;
+import io.embeddedcluster.rocketmq.internal.admin.TopicRequests;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
 import io.embeddedcluster.rocketmq.internal.config.FailoverRules;
 import io.embeddedcluster.rocketmq.internal.config.Layout;
@@ -18,6 +20,18 @@ import java.util.regex.Pattern;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link RocketMqCluster#builder()} makes a builder. Threading: one thread. */
 public final class RocketMqClusterBuilder {
+
+    /** The name servers of a cluster. The builder refuses a higher number. */
+    @Limit("RocketMQ")
+    private static final int MOST_NAME_SERVERS = 5;
+
+    /** The groups of brokers in a cluster. The builder refuses a higher number. */
+    @Limit("RocketMQ")
+    private static final int MOST_GROUPS = 8;
+
+    /** The brokers of one group. The builder refuses a higher number. */
+    @Limit("RocketMQ")
+    private static final int MOST_REPLICAS = 5;
 
     /** A producer asks for so many queues if its send creates a topic. */
     private static final int DEFAULT_QUEUES = 4;
@@ -35,19 +49,19 @@ public final class RocketMqClusterBuilder {
 
     /** Sets the number of name servers: 1, which is the default, to 5. A failover needs most of them. */
     public RocketMqClusterBuilder nameServers(int count) {
-        nameServerCount = within("nameServers", count, 1, 5);
+        nameServerCount = within("nameServers", count, 1, MOST_NAME_SERVERS);
         return this;
     }
 
     /** Sets the number of groups of brokers: 1, which is the default, to 8. Each group has its own queues of each topic. */
     public RocketMqClusterBuilder groups(int count) {
-        groupCount = within("groups", count, 1, 8);
+        groupCount = within("groups", count, 1, MOST_GROUPS);
         return this;
     }
 
     /** Sets the number of brokers in each group, with the master: 1, which is the default, to 5. */
     public RocketMqClusterBuilder replicasPerGroup(int count) {
-        replicaCount = within("replicasPerGroup", count, 1, 5);
+        replicaCount = within("replicasPerGroup", count, 1, MOST_REPLICAS);
         return this;
     }
 
@@ -69,7 +83,7 @@ public final class RocketMqClusterBuilder {
             throw new IllegalArgumentException("topic: \"" + name
                     + "\" (expected: at most 127 letters, digits and %|_-, and no topic of the broker itself)");
         }
-        if (topics.putIfAbsent(name, within("queues of " + name, queueCount, 1, 1024)) != null) {
+        if (topics.putIfAbsent(name, within("queues of " + name, queueCount, 1, TopicRequests.MOST_QUEUES)) != null) {
             throw new IllegalArgumentException("topic: " + name + " twice (expected: each topic once)");
         }
         return this;

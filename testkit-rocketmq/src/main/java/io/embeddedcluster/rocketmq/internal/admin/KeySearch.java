@@ -8,7 +8,11 @@ import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.rocketmq.internal.wire.Frame;
 import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds messages by a key, by their id or by their tag. It reads the log, where RocketMQ has an index.
@@ -28,29 +32,38 @@ public record KeySearch(Broker broker) {
         boolean isId = request.field("_UNIQUE_KEY_QUERY", "").equals("true");
         boolean isTag = !isId && request.field("indexType", "").equals("T");
         int most = isId ? MOST_WITH_ONE_ID : Math.min(request.intField("maxNum"), MOST_MESSAGES);
-        List<StoredMessage> log = broker.store().messages().stream()
-                .filter(stored -> stored.logOffset() >= broker.store().startOffset()
-                        && stored.logOffset() < broker.replication().readableOffset())
-                .toList();
-        List<StoredMessage> found = log.stream()
-                .filter(stored -> stored.message().topic().equals(topic) && has(stored.message(), key, isTag))
-                .filter(stored -> {
-                    // The index of RocketMQ has only whole seconds since its first message.
-                    long millis = stored.storeMillis()
-                            - Math.floorMod(stored.storeMillis() - log.get(0).storeMillis(), 1000);
-                    return millis >= beginMillis && millis <= endMillis;
-                })
-                .toList();
-        if (found.isEmpty() || most <= 0) {
+        StoredMessage first = null;
+        StoredMessage last = null;
+        Deque<StoredMessage> found = new ArrayDeque<>();
+        for (Iterator<StoredMessage> log = readable().iterator(); log.hasNext(); ) {
+            last = log.next();
+            first = first == null ? last : first;
+            // The index of RocketMQ has only whole seconds since its first message.
+            long millis = last.storeMillis() - Math.floorMod(last.storeMillis() - first.storeMillis(), 1000);
+            if (last.message().topic().equals(topic)
+                    && has(last.message(), key, isTag)
+                    && millis >= beginMillis
+                    && millis <= endMillis) {
+                found.addLast(last);
+                if (found.size() > most) {
+                    found.removeFirst();
+                }
+            }
+        }
+        if (last == null || found.isEmpty()) {
             return withIndex(Frame.response(ResponseCode.QUERY_NOT_FOUND), 0, 0)
                     .withRemark("can not find message, maybe time range not correct");
         }
-        StoredMessage last = log.get(log.size() - 1);
         return withIndex(Frame.success(), last.logOffset(), last.storeMillis())
-                .withBody(Buffers.joined(found.stream()
-                        .skip(Math.max(0, found.size() - most))
-                        .map(StoredMessage::encode)
-                        .toArray(ByteBuffer[]::new)));
+                .withBody(
+                        Buffers.joined(found.stream().map(StoredMessage::encode).toArray(ByteBuffer[]::new)));
+    }
+
+    private Stream<StoredMessage> readable() {
+        return broker.store()
+                .messages()
+                .filter(stored -> stored.logOffset() >= broker.store().startOffset()
+                        && stored.logOffset() < broker.replication().readableOffset());
     }
 
     private static boolean has(Message message, String key, boolean isTag) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.admin;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.broker.TopicConfig;
@@ -20,7 +21,10 @@ import java.util.Set;
 /** Creates, changes, describes and deletes topics. */
 public final class TopicRequests {
 
-    private static final int MOST_QUEUES = 1024;
+    /** The queues of one topic in one group of brokers. The builder and the brokers refuse a higher number. */
+    @Limit("RocketMQ")
+    public static final int MOST_QUEUES = 1024;
+
     private static final Set<String> SYSTEM_TOPICS =
             Set.of("BenchmarkTest", "RMQ_SYS_TRACE_TOPIC", "CHECKPOINT_TOPIC", Layout.CLUSTER_NAME);
 

@@ -16,7 +16,9 @@ record KeyPlace(String topic, String key, String queue) {
 
     /** {@return the places of the messages of the application} Threading: the event loop of the node. */
     static List<KeyPlace> ofMessages(BrokerNode node) {
-        return node.broker().store().messages().stream()
+        return node.broker()
+                .store()
+                .messages()
                 .map(StoredMessage::message)
                 .map(message -> new KeyPlace(
                         message.topic(),

@@ -46,6 +46,10 @@ final class Deliveries {
                 : Optional.empty();
     }
 
+    int count() {
+        return seen.size();
+    }
+
     void clear() {
         seen.clear();
         counts.clear();

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.journal.EventJournal;
 import io.embeddedcluster.internal.observer.ClusterEvent;
 import io.embeddedcluster.internal.observer.ClusterObserver;
+import io.embeddedcluster.internal.queue.LedgerRoom;
 import io.embeddedcluster.internal.queue.Mishap;
 import io.embeddedcluster.rocketmq.internal.config.Layout;
 import io.embeddedcluster.rocketmq.internal.config.RocketMqConfig;
@@ -52,6 +53,7 @@ public final class MessageLedger implements ClusterObserver {
     private final List<Losses.Election> elections = new ArrayList<>();
     private final Deliveries deliveries = new Deliveries();
     private final Skips skips = new Skips();
+    private final LedgerRoom room = new LedgerRoom(2);
     private final Set<MessageKey> rolledBack = new HashSet<>();
     private final Set<MessageKey> reportedLosses = new HashSet<>();
 
@@ -68,6 +70,9 @@ public final class MessageLedger implements ClusterObserver {
 
     @Override
     public synchronized void observe(NodeName node, ClusterEvent event) {
+        if (room.hasOverflowed() && !(event instanceof BrokerEvent.TopicDeleted || event instanceof FailoverEvent)) {
+            return;
+        }
         if (event instanceof BrokerEvent.Accepted send) {
             accept(node, send);
         } else if (event instanceof BrokerEvent.Receipted receipt) {
@@ -88,6 +93,9 @@ public final class MessageLedger implements ClusterObserver {
                     .ifPresent(some -> some.forEach(copy -> copy.isReplicated = ack.isPromised()));
         } else if (event instanceof FailoverEvent.BecameMaster election) {
             elections.add(new Losses.Election(node, election));
+        }
+        if (!room.holds((long) copies.size() + deliveries.count())) {
+            dropMessages();
         }
     }
 
@@ -137,16 +145,33 @@ public final class MessageLedger implements ClusterObserver {
                         copy.finding(name, Finding.Status.ALLOWED, key, story, journal.tick())));
     }
 
+    /** {@return the messages of this ledger in the log of a master} */
+    public synchronized Stock read(String brokerGroup, Stream<StoredMessage> log) {
+        Stock stock = new Stock();
+        if (!room.hasOverflowed()) {
+            log.forEach(stored -> {
+                MessageKey key = MessageKey.of(stored);
+                if (copies.containsKey(key)) {
+                    stock.add(key, !SystemTopics.holdsBack(stored.message().topic()), skips.of(brokerGroup, stored));
+                }
+            });
+        }
+        return stock;
+    }
+
     /**
      * Returns all findings, the broken promises first.
      *
-     * @param logs the messages of each master, by its group; empty for a cluster in which a group has no master
+     * @param stocks of all masters; empty for a cluster in which a group has no master
      * @param readMicros a time before the logs were read; later messages do not count
      */
-    public synchronized List<Finding> findings(Optional<Map<String, List<StoredMessage>>> logs, long readMicros) {
+    public synchronized List<Finding> findings(Optional<List<Stock>> stocks, long readMicros) {
+        if (room.hasOverflowed()) {
+            return room.findings(readMicros);
+        }
         List<Finding> findings = new ArrayList<>();
-        logs.ifPresent(all -> {
-            findings.addAll(compare(all.values().stream().flatMap(List::stream).toList(), readMicros));
+        stocks.ifPresent(all -> {
+            findings.addAll(compare(all, readMicros));
             findings.addAll(skipped(all, readMicros));
         });
         findings.addAll(seen.values());
@@ -154,48 +179,46 @@ public final class MessageLedger implements ClusterObserver {
         return findings;
     }
 
-    private Stream<Skips.Skip> skips(Map<String, List<StoredMessage>> logs) {
-        return logs.entrySet().stream()
-                .flatMap(log -> log.getValue().stream().flatMap(stored -> skips.of(log.getKey(), stored).stream()))
-                .filter(skip -> copies.containsKey(MessageKey.of(skip.message())));
+    /** Throws {@link IllegalStateException} if this ledger has given up, because the test has too many messages. */
+    public synchronized void requireComplete() {
+        room.requireComplete();
+    }
+
+    private Map<Skips.Skip, List<MessageKey>> skips(List<Stock> stocks) {
+        Map<Skips.Skip, List<MessageKey>> all = new LinkedHashMap<>();
+        stocks.forEach(stock -> stock.skipped.forEach((skip, keys) -> keys.stream()
+                .filter(copies::containsKey)
+                .forEach(
+                        key -> all.computeIfAbsent(skip, _ -> new ArrayList<>()).add(key))));
+        return all;
     }
 
     /** {@return one finding for each group, topic and reason} */
-    private List<Finding> skipped(Map<String, List<StoredMessage>> logs, long nowMicros) {
-        Map<List<String>, List<Skips.Skip>> alike = skips(logs)
-                .filter(skip -> !skip.isDivisionOfWork())
-                .collect(Collectors.groupingBy(
-                        skip -> List.of(
-                                skip.consumerGroup(), skip.message().message().topic(), skip.reason()),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        return alike.values().stream()
-                .map(same -> {
-                    Skips.Skip first = same.get(0);
-                    MessageKey key = MessageKey.of(first.message());
-                    String story = (same.size() == 1 ? "has" : "and " + (same.size() - 1) + " more have")
-                            + " not reached group " + first.consumerGroup() + ": " + first.reason();
-                    return Objects.requireNonNull(copies.get(key))
-                            .get(0)
-                            .finding(SKIPPED, Finding.Status.ALLOWED, key, story, nowMicros);
-                })
-                .toList();
+    private List<Finding> skipped(List<Stock> stocks, long nowMicros) {
+        List<Finding> findings = new ArrayList<>();
+        skips(stocks).forEach((skip, keys) -> {
+            if (!skip.isDivisionOfWork()) {
+                String story = (keys.size() == 1 ? "has" : "and " + (keys.size() - 1) + " more have")
+                        + " not reached group " + skip.consumerGroup() + ": " + skip.reason();
+                findings.add(Objects.requireNonNull(copies.get(keys.getFirst()))
+                        .getFirst()
+                        .finding(SKIPPED, Finding.Status.ALLOWED, keys.getFirst(), story, nowMicros));
+            }
+        });
+        return findings;
     }
 
     /** Reports each skipped message to the steps, so that a check of effects can name the reason. */
-    public synchronized void reportSkips(Map<String, List<StoredMessage>> logs) {
-        skips(logs)
-                .forEach(skip -> steps.skip(
-                        skip.message().message().topic(),
-                        MessageKey.idOf(skip.message()),
+    public synchronized void reportSkips(List<Stock> stocks) {
+        skips(stocks)
+                .forEach((skip, keys) -> keys.forEach(key -> steps.skip(
+                        skip.topic(),
+                        key.id(),
                         skip.consumerGroup(),
-                        "it has not reached group " + skip.consumerGroup() + ", because " + skip.reason()));
+                        "it has not reached group " + skip.consumerGroup() + ", because " + skip.reason())));
     }
 
-    private List<Finding> compare(List<StoredMessage> logs, long readMicros) {
-        Map<MessageKey, Integer> visibleCounts = new HashMap<>();
-        logs.forEach(stored -> visibleCounts.merge(
-                MessageKey.of(stored), SystemTopics.holdsBack(stored.message().topic()) ? 0 : 1, Integer::sum));
+    private List<Finding> compare(List<Stock> stocks, long readMicros) {
         Losses losses = new Losses(
                 layout,
                 config,
@@ -206,7 +229,11 @@ public final class MessageLedger implements ClusterObserver {
         copies.forEach((key, all) -> {
             List<Copy> early =
                     all.stream().filter(copy -> copy.micros < readMicros).toList();
-            Integer count = visibleCounts.get(key);
+            Integer count = stocks.stream()
+                    .map(stock -> stock.visibleCounts.get(key))
+                    .filter(Objects::nonNull)
+                    .reduce(Integer::sum)
+                    .orElse(null);
             if (count == null && !early.isEmpty() && !rolledBack.contains(key)) {
                 lose(key, early, losses, readMicros).ifPresent(findings::add);
             } else if (count != null && count > 0) {
@@ -278,10 +305,15 @@ public final class MessageLedger implements ClusterObserver {
 
     /** Forgets all messages so far. */
     public synchronized void forget() {
+        dropMessages();
+        room.reset();
+        skips.forgetGroups();
+    }
+
+    private void dropMessages() {
         List.of(copies, unreplicated, seen).forEach(Map::clear);
         rolledBack.clear();
         reportedLosses.clear();
         deliveries.clear();
-        skips.forgetGroups();
     }
 }

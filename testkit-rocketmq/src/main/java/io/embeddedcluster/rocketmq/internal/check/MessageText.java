@@ -1,6 +1,8 @@
 package io.embeddedcluster.rocketmq.internal.check;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.rocketmq.internal.store.Message;
 import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import java.io.ByteArrayInputStream;
@@ -27,6 +29,12 @@ public final class MessageText {
             Map.of(0x100, "net.jpountz.lz4.LZ4FrameInputStream", 0x200, "com.github.luben.zstd.ZstdInputStream");
 
     private static final int LABEL_BYTES = 40;
+
+    /**
+     * The size to which the history and {@code messages(topic)} unpack a compressed body. It may also fill at most 1/32 of the heap. They
+     * show only this beginning of a larger body; consumers get all of it.
+     */
+    @Limit("RocketMQ")
     private static final int MOST_INFLATED_BYTES = 64 << 20;
 
     /** Clients and brokers add these properties. They can differ between the copies of a message. */
@@ -46,7 +54,7 @@ public final class MessageText {
         byte[] packed = new byte[message.body().remaining()];
         message.body().get(packed);
         try (InputStream in = unpacking(message, new ByteArrayInputStream(packed))) {
-            return RecordText.whole(ByteBuffer.wrap(in.readNBytes(MOST_INFLATED_BYTES)));
+            return RecordText.whole(ByteBuffer.wrap(in.readNBytes(HeapShare.limit(4 * MOST_INFLATED_BYTES) / 4)));
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
             return RecordText.whole(message.body());
         }

@@ -22,12 +22,12 @@ import java.util.TreeMap;
 final class Skips {
 
     /**
-     * One message that one group does not get.
+     * Why one group does not get a message of a topic.
      *
      * @param reason the end of a sentence
      * @param isDivisionOfWork whether the group has filtered the message out on purpose, and another group has got it
      */
-    record Skip(String consumerGroup, StoredMessage message, String reason, boolean isDivisionOfWork) {}
+    record Skip(String consumerGroup, String topic, String reason, boolean isDivisionOfWork) {}
 
     /** How far one group has read one queue. */
     private static final class Progress {
@@ -106,7 +106,7 @@ final class Skips {
                     ? "the group subscribes only to " + (isSql ? "" : "the tags ") + tags.first()
                     : "its members subscribe to different " + (isSql ? "filters " : "tags ") + tags
                             + ", but a broker keeps one subscription for a group";
-            return Optional.of(new Skip(group, stored, reason, agree && hasTaker));
+            return Optional.of(new Skip(group, queue.topic(), reason, agree && hasTaker));
         }
         String reason;
         if (progress.filter(known -> known.highestAskedOffset > stored.queueOffset())
@@ -120,7 +120,7 @@ final class Skips {
         } else {
             return Optional.empty();
         }
-        return Optional.of(new Skip(group, stored, reason, false));
+        return Optional.of(new Skip(group, queue.topic(), reason, false));
     }
 
     /** Forgets the groups. Their progress stays, because a pull that waits can outlast a test. */

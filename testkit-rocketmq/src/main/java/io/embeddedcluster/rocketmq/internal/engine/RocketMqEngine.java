@@ -17,8 +17,11 @@ import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
 import io.embeddedcluster.internal.engine.live.SlotControl;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
+import io.embeddedcluster.internal.host.live.spill.MappedFiles;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.observer.ClusterEvent;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.config.FailoverRules;
@@ -39,6 +42,14 @@ import java.util.function.Supplier;
 
 /** Runs our own name servers and brokers. Threading: any thread but an event loop. */
 public final class RocketMqEngine extends LiveEngine {
+
+    private static final Log LOG = Log.of(RocketMqEngine.class);
+
+    /** Name servers need little space, and must go on if this space is full. */
+    private final DiskSpace ofBrokers = new DiskSpace(
+            HeapShare.ofAllNodes(),
+            reason -> LOG.warn("the brokers refuse sends, because {} (expected: less data, or a larger -Xmx)", reason),
+            MappedFiles.OF_JVM);
 
     private final LiveNodes live;
     private final ClusterPlan plan;
@@ -87,8 +98,9 @@ public final class RocketMqEngine extends LiveEngine {
                 this::observe,
                 reason -> live.slot(name.value()).endNow(false, reason),
                 rules);
-        DiskPolicy disk = new DiskPolicy(
-                DiskSpace.unlimited(), plan.layout().nameServers().contains(name));
+        DiskPolicy disk = plan.layout().nameServers().contains(name)
+                ? new DiskPolicy(DiskSpace.unlimited(), true)
+                : new DiskPolicy(ofBrokers, false);
         NodeSlot<P> slot = live.add(name, nodes.isEmpty() ? plan.port() : 0, disk, host -> program.apply(host, setup));
         nodes.add(new SlotControl(nodes.size() + 1, slot));
         return slot;

@@ -13,12 +13,10 @@ import io.embeddedcluster.internal.queue.QueueEvent;
 import io.embeddedcluster.rocketmq.internal.check.MessageLedger;
 import io.embeddedcluster.rocketmq.internal.check.QueueSteps;
 import io.embeddedcluster.rocketmq.internal.check.RequestRecorder;
+import io.embeddedcluster.rocketmq.internal.check.Stock;
 import io.embeddedcluster.rocketmq.internal.node.BrokerNode;
-import io.embeddedcluster.rocketmq.internal.store.StoredMessage;
 import io.embeddedcluster.world.Message;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,21 +60,18 @@ final class RocketMqHistory extends MessageHistory implements ClusterObserver {
     /** @param waitsForMasters false for the report of a failed test, which must not wait */
     private List<Finding> compare(boolean waitsForMasters) {
         long readMicros = engine.journal().tick();
-        return ledger.findings(logs(waitsForMasters), readMicros);
+        return ledger.findings(stocks(waitsForMasters), readMicros);
     }
 
-    private Optional<Map<String, List<StoredMessage>>> logs(boolean waitsForMasters) {
-        Function<BrokerNode, Map.Entry<String, List<StoredMessage>>> log =
-                node -> Map.entry(node.broker().group(), node.broker().store().messages());
-        return (waitsForMasters ? Optional.of(engine.awaitMasters(log)) : engine.askMasters(log)).map(all -> {
-            Map<String, List<StoredMessage>> byGroup = new LinkedHashMap<>();
-            all.forEach(each -> byGroup.put(each.getKey(), each.getValue()));
-            return byGroup;
-        });
+    private Optional<List<Stock>> stocks(boolean waitsForMasters) {
+        Function<BrokerNode, Stock> stock =
+                node -> ledger.read(node.broker().group(), node.broker().store().messages());
+        return waitsForMasters ? Optional.of(engine.awaitMasters(stock)) : engine.askMasters(stock);
     }
 
     CheckResult checkMessages() {
         List<Finding> all = compare(true);
+        ledger.requireComplete();
         return resultOf(ledger.hasMessages(), ledger.summary(all), all, CAUSES);
     }
 
@@ -104,7 +99,7 @@ final class RocketMqHistory extends MessageHistory implements ClusterObserver {
             Optional<Function<Message, Optional<String>>> naming,
             ReportedEffects reported) {
         compare(false); // writes the causes of losses into the events
-        logs(false).ifPresent(ledger::reportSkips);
+        stocks(false).ifPresent(ledger::reportSkips);
         return super.check(query, sources, naming, reported);
     }
 }

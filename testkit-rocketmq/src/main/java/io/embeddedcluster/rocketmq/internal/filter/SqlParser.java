@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.filter;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,11 @@ import java.util.regex.Pattern;
  * @spec https://github.com/apache/rocketmq/blob/rocketmq-all-5.3.3/docs/en/Design_Filter.md Message Filter: SQL92 filtering
  */
 public final class SqlParser {
+
+    /** The terms of an SQL92 filter, which also limit its nesting. A broker treats a larger filter as a filter that it cannot parse. */
+    @Limit("RocketMQ")
     private static final int MOST_TERMS = 500;
+
     private static final String NAME = "[a-zA-Z_$][\\w$]*";
     private static final String WHOLE = "0|[1-9]\\d*[lL]?";
     private static final String FRACTION = "(?:\\d+\\.\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?|\\d+[eE][+-]?\\d+";

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Remembers which waiting messages a master has dealt with. It writes their log offsets into the log, many at a time and a little later.
@@ -34,17 +35,16 @@ final class Marks {
     }
 
     /** {@return the messages of these topics that have no mark in the log} */
-    List<StoredMessage> unmarked(String... waitingTopics) {
+    Stream<StoredMessage> unmarked(String... waitingTopics) {
         Set<Long> marked = new HashSet<>();
-        for (StoredMessage marks : broker.store().messages(topic)) {
+        broker.store().messages(topic).forEach(marks -> {
             for (ByteBuffer offsets = marks.message().body(); offsets.hasRemaining(); ) {
                 marked.add(offsets.getLong());
             }
-        }
+        });
         return Arrays.stream(waitingTopics)
-                .flatMap(waiting -> broker.store().messages(waiting).stream())
-                .filter(stored -> !marked.contains(stored.logOffset()))
-                .toList();
+                .flatMap(broker.store()::messages)
+                .filter(stored -> !marked.contains(stored.logOffset()));
     }
 
     void mark(StoredMessage stored) {

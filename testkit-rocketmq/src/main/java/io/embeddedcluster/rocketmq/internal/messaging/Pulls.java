@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.messaging;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.Timers;
 import io.embeddedcluster.rocketmq.internal.broker.Broker;
 import io.embeddedcluster.rocketmq.internal.connection.Exchange;
@@ -23,7 +24,8 @@ final class Pulls {
     private static final int COMMITS_OFFSET = 1;
     private static final int MAY_WAIT = 2;
 
-    /** If more pulls wait, a further one gets its answer at once. */
+    /** The pulls that wait at one broker for a message. A further pull gets its answer at once. */
+    @Limit("RocketMQ")
     private static final int MOST_WAITING = 100_000;
 
     private static final long LONGEST_WAIT_MILLIS = Integer.MAX_VALUE;

@@ -15,6 +15,7 @@ import io.embeddedcluster.rocketmq.internal.wire.ResponseCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -41,7 +42,10 @@ final class Transactions {
     private final Delays delays;
     private final Groups groups;
     private final Marks marks;
-    private final Map<Long, StoredMessage> open = new TreeMap<>();
+
+    /** The producer group of each open half message, by its log offset. The message itself stays in the log. */
+    private final Map<Long, String> open = new TreeMap<>();
+
     private boolean isCheckDue;
 
     Transactions(Broker broker, Appender appender, Delays delays, Groups groups) {
@@ -70,7 +74,7 @@ final class Transactions {
     }
 
     private StoredMessage hold(StoredMessage half) {
-        open.put(half.logOffset(), half);
+        open.put(half.logOffset(), half.message().property(PRODUCER_GROUP));
         checkLater();
         return half;
     }
@@ -128,7 +132,9 @@ final class Transactions {
             isCheckDue = true;
             broker.host().timers().scheduleLoosely(broker.config().duration("transactionCheckInterval"), () -> {
                 isCheckDue = false;
-                List.copyOf(open.values()).forEach(this::checkIfOld);
+                List.copyOf(open.keySet())
+                        .forEach(offset ->
+                                checkIfOld(Objects.requireNonNull(broker.store().find(offset))));
                 checkLater();
             });
         }
@@ -207,10 +213,7 @@ final class Transactions {
     }
 
     List<String> producerGroups() {
-        return open.values().stream()
-                .map(half -> half.message().property(PRODUCER_GROUP))
-                .distinct()
-                .toList();
+        return open.values().stream().distinct().toList();
     }
 
     void takeOver() {

@@ -1,9 +1,12 @@
 package io.embeddedcluster.rocketmq.internal.store;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.DiskException;
 import io.embeddedcluster.internal.host.DiskFile;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeCrash;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.rocketmq.internal.config.NodeSetup;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,18 @@ public final class MessageStore {
     /** RocketMQ ends each file of its log with a mark of this size. */
     private static final int END_MARK_BYTES = 8;
 
+    /**
+     * The messages in the log of one broker, with expired messages. Their bytes move into temporary files, but each counts as 32 bytes of
+     * the heap on each broker. Together they may also fill at most a quarter of the heap. Beyond the limit, the broker refuses sends as if its
+     * disk were full, and logs the reason.
+     */
+    @Limit("RocketMQ")
+    private static final int MOST_MESSAGES = 1_000_000_000;
+
+    /** Two lists have the offset of a message, and reserve as much space to grow. */
+    private static final int BYTES_OF_A_MESSAGE = 32;
+
+    private static final Log LOG = Log.of(MessageStore.class);
     private static final Offsets EMPTY = new Offsets();
 
     private final Host host;
@@ -47,6 +63,8 @@ public final class MessageStore {
     private final NavigableMap<Long, Map<QueueName, Offsets>> deleted = new TreeMap<>();
 
     private final int fileBytes;
+    private final int mostMessages;
+    private boolean wasFull;
     private LongConsumer startListener = offset -> {};
     private long startOffset;
     private long endOffset;
@@ -57,6 +75,11 @@ public final class MessageStore {
         this.setup = setup;
         this.file = host.disk().open(FILE);
         this.fileBytes = setup.config().intValue("mappedFileSizeCommitLog") - END_MARK_BYTES;
+        this.mostMessages = Math.min(
+                MOST_MESSAGES,
+                HeapShare.limitOfOne(Integer.MAX_VALUE)
+                        / BYTES_OF_A_MESSAGE
+                        / setup.layout().brokers().size());
         this.flusher = new Flusher(host, file, setup.config().duration("flushIntervalCommitLog"));
     }
 
@@ -107,6 +130,7 @@ public final class MessageStore {
      * @throws IllegalArgumentException if the properties of a message are too long, or the messages do not fit into one file
      */
     public List<StoredMessage> append(List<Message> messages, long storeHost) {
+        requireRoom(messages.size());
         List<StoredMessage> stored = new ArrayList<>(messages.size());
         ByteBuffer[] records = new ByteBuffer[messages.size()];
         long queueOffset = maxOffset(QueueName.of(messages.get(0)));
@@ -126,6 +150,18 @@ public final class MessageStore {
         }
         appended();
         return stored;
+    }
+
+    private void requireRoom(int count) {
+        if (starts.count() + count > mostMessages) {
+            String reason = "the index of more than " + mostMessages
+                    + " messages would fill the heap of the test (expected: fewer messages or brokers, or a larger -Xmx)";
+            if (!wasFull) {
+                wasFull = true;
+                LOG.warn("{} refuses sends as if its disk were full, because {}", host.name(), reason);
+            }
+            throw new DiskException(reason);
+        }
     }
 
     /**
@@ -283,23 +319,20 @@ public final class MessageStore {
         return logOffset < startOffset ? null : find(logOffset);
     }
 
-    /** {@return all messages of the log, also those that have expired or whose topic is deleted} */
-    public List<StoredMessage> messages() {
-        return IntStream.range(0, starts.count())
-                .mapToObj(index -> at(starts.get(index)))
-                .toList();
+    /** {@return all messages of the log, also those that have expired or whose topic is deleted} The stream reads them one by one. */
+    public Stream<StoredMessage> messages() {
+        return IntStream.range(0, starts.count()).mapToObj(index -> at(starts.get(index)));
     }
 
-    /** {@return the messages of a topic, in the order of the log} */
-    public List<StoredMessage> messages(String topic) {
+    /** {@return the messages of a topic, in the order of the log} The stream reads them one by one. */
+    public Stream<StoredMessage> messages(String topic) {
         return queues.entrySet().stream()
                 .filter(queue -> queue.getKey().topic().equals(topic))
                 .map(Map.Entry::getValue)
                 .flatMapToLong(queue -> IntStream.range(0, queue.count()).mapToLong(queue::get))
                 .filter(logOffset -> logOffset >= startOffset)
                 .sorted()
-                .mapToObj(this::at)
-                .toList();
+                .mapToObj(this::at);
     }
 
     /** {@return a message of a queue, at an offset below {@link #maxOffset}} */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rocketmq.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.Buffers;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -15,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FrameReader {
 
-    /** RocketMQ's limit, which includes the field with the length. */
+    /**
+     * The size of one request, with the field for its length. As in RocketMQ, a node ends the connection of a client that sends a larger
+     * request.
+     */
+    @Limit("RocketMQ")
     private static final int MOST_BYTES = 16 << 20;
 
     private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);

@@ -208,7 +208,9 @@ final class SimulatedGroup {
     }
 
     private List<String> log(NodeName name) {
-        return broker(name).store().messages().stream()
+        return broker(name)
+                .store()
+                .messages()
                 .map(stored -> stored.message().uniqueKey())
                 .toList();
     }
