@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.channel;
 
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.link.Completion;
@@ -26,7 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Publishing {
 
-    private static final long MOST_TRANSACTION_BYTES = HeapShare.limit(Integer.MAX_VALUE);
+    /**
+     * The messages of one transaction, each with 400 bytes beside its body. They may also fill at most an eighth of the heap. A node closes
+     * the channel of a larger transaction.
+     */
+    @Limit("RabbitMQ")
+    private static final int MOST_TRANSACTION_BYTES = 1 << 30;
+
     private static final int OVERHEAD_BYTES = 400;
 
     private final Channel channel;
@@ -164,10 +171,11 @@ final class Publishing {
             return false;
         }
         uncommittedBytes += publication.message.bodyBytes() + OVERHEAD_BYTES;
-        if (uncommittedBytes > MOST_TRANSACTION_BYTES) {
+        int mostBytes = HeapShare.limit(MOST_TRANSACTION_BYTES);
+        if (uncommittedBytes > mostBytes) {
             throw ReplyCode.PRECONDITION_FAILED.because(
-                    "the transaction would fill the heap of the test (expected: a commit after at most "
-                            + MOST_TRANSACTION_BYTES + " bytes)");
+                    "the transaction would fill the heap of the test (expected: a commit after at most " + mostBytes
+                            + " bytes)");
         }
         return uncommitted.add(publication);
     }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.channel;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.rabbitmq.internal.cluster.DeprecatedFeature;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
@@ -38,6 +40,16 @@ final class QueueMethods {
     /** RabbitMQ deletes a quorum queue by force if its members have not agreed after this time. */
     private static final Duration DELETE_PATIENCE = Duration.ofSeconds(5);
 
+    /**
+     * The queues of a cluster. Each counts as 6 KB on each node, and together they may also fill at most five eighths of the heap.
+     * A node refuses to declare a further queue.
+     */
+    @Limit("RabbitMQ")
+    private static final int MOST_QUEUES = 1_000_000;
+
+    /** The heap of an empty member of a quorum queue. A classic queue needs less. */
+    private static final int BYTES_OF_A_QUEUE = 6_000;
+
     private final Channel channel;
     private final NodeParts node;
     private final Guard guard;
@@ -75,6 +87,17 @@ final class QueueMethods {
             count(turn, guard.usable(given));
         } else {
             declare(turn, method, given, withType(method));
+        }
+    }
+
+    private void requireRoom(Resource name) {
+        long mostQueues = Math.min(
+                MOST_QUEUES,
+                HeapShare.ofAllNodes() / BYTES_OF_A_QUEUE / node.setup().nodeCount());
+        if (node.topology().queueCount() >= mostQueues) {
+            throw ReplyCode.PRECONDITION_FAILED.because("more than " + mostQueues
+                    + " queues would fill the heap of the test (expected: fewer queues or nodes, or a larger -Xmx): cannot declare "
+                    + name);
         }
     }
 
@@ -122,6 +145,7 @@ final class QueueMethods {
             count(turn, existing);
             return;
         }
+        requireRoom(name);
         guard.requireForwarding(name, arguments, QueueArguments.DEAD_LETTER_EXCHANGE);
         QueueKind kind = QueueArguments.check(name, arguments, node.config().release());
         if (!isDurable && !method.isExclusive()) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.cluster;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import java.nio.ByteBuffer;
@@ -13,7 +14,8 @@ import java.util.Base64;
  */
 public final class Ids {
 
-    /** The highest number of a node. */
+    /** The nodes of a cluster. The builder refuses a higher number. */
+    @Limit("RabbitMQ")
     public static final int MOST_NODES = 7;
 
     private static final int RANDOM_NAME_BYTES = 16;

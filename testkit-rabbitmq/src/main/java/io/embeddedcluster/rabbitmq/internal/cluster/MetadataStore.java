@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.cluster;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.NodeName;
 import io.embeddedcluster.internal.raft.RaftNode;
@@ -33,7 +34,8 @@ public final class MetadataStore implements StateMachine {
     /** The name of the Raft group. */
     public static final String GROUP = "metadata";
 
-    /** A further change is dropped, so its sender meets its timeout. */
+    /** The declarations and deletions that wait at one node for a majority. The node drops a further change, so its client meets its timeout. */
+    @Limit("RabbitMQ")
     private static final int MOST_OPEN_CHANGES = 10_000;
 
     private record Open(long number, ByteBuffer entry, Runnable whenApplied) {}

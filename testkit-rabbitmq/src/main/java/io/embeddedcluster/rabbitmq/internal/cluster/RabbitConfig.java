@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.config.ConfigDefinitions;
 import io.embeddedcluster.internal.config.ConfigRule;
 import io.embeddedcluster.internal.config.ConfigType;
 import io.embeddedcluster.internal.config.ConfigValues;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.rabbitmq.internal.topology.RabbitRelease;
 import io.embeddedcluster.rabbitmq.internal.topology.VirtualHost;
@@ -46,7 +47,17 @@ public final class RabbitConfig {
     private static final Pattern SIZE =
             Pattern.compile("(\\d+)([KMGTP](?:B|b|i|iB|IB)|[kmgtp]i?b|k(?:B|i|iB)|[kKmMgGpP])");
     private static final int MOST_INT16 = 65_535;
+
+    /**
+     * The highest value of {@code max_message_size}, whose default is 16 MiB in RabbitMQ 4. A body may also fill at most a twelfth of the
+     * heap. A node closes the channel of a client that sends a larger body.
+     */
+    @Limit("RabbitMQ")
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
+
+    /** The largest body that the heap can take. The client and each node have copies of it. */
+    public static final int BODY_BYTES_IN_HEAP = HeapShare.limitOfOne(Integer.MAX_VALUE) / 3;
+
     private static final SortedMap<String, ConfigDefinition> DEFINITIONS = definitions();
 
     private final RabbitRelease release;
@@ -214,9 +225,10 @@ public final class RabbitConfig {
     /** {@return the size of the largest body} */
     public int maxMessageBytes() {
         // The default of RabbitMQ 3.13 is 128 MiB, which is more than our nodes can take.
-        return release == RabbitRelease.V3_13 && !explicit().containsKey("max_message_size")
+        int configuredBytes = release == RabbitRelease.V3_13 && !explicit().containsKey("max_message_size")
                 ? MOST_MESSAGE_BYTES
                 : values.intValue("max_message_size");
+        return Math.min(configuredBytes, BODY_BYTES_IN_HEAP);
     }
 
     /** {@return after which time of silence a node takes another node as down} */

@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.connection;
 
 import io.embeddedcluster.rabbitmq.internal.channel.Request;
+import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
 import io.embeddedcluster.rabbitmq.internal.wire.ByteQueue;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
@@ -83,7 +84,10 @@ final class Assembler {
         bodyBytes = in.int64();
         if (Long.compareUnsigned(bodyBytes, maxBodyBytes) > 0) {
             throw ReplyCode.PRECONDITION_FAILED.because("message size " + Long.toUnsignedString(bodyBytes)
-                    + " is larger than configured max size " + maxBodyBytes);
+                    + " is larger than configured max size " + maxBodyBytes
+                    + (maxBodyBytes == RabbitConfig.BODY_BYTES_IN_HEAP
+                            ? ", which is a twelfth of the heap of the test (expected: a larger -Xmx)"
+                            : ""));
         }
         return in.rest();
     }

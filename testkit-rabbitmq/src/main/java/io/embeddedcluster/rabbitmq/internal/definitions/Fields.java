@@ -8,7 +8,9 @@ import com.google.gson.JsonPrimitive;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.ShownConfigs;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
 import java.io.IOException;
@@ -29,11 +31,25 @@ public record Fields(JsonObject json) {
     private static final Pattern POSITION = Pattern.compile("line \\d+ column \\d+");
     private static final int MOST_SHOWN_CHARS = 80;
 
+    /** The levels of objects and lists in a definitions file, or in a request to the management API. A node refuses deeper JSON. */
+    @Limit("RabbitMQ")
+    private static final int MOST_JSON_LEVELS = 100;
+
+    /**
+     * The names and values in a definitions file, or in a request to the management API. Each counts as 100 bytes, and together they may also
+     * fill at most a quarter of the heap. A node refuses larger JSON.
+     */
+    @Limit("RabbitMQ")
+    private static final int MOST_JSON_VALUES = 10_000_000;
+
+    private static final int BYTES_OF_A_VALUE = 100;
+
     /** {@return the fields of a text that is one JSON object} */
     public static Fields parse(String text) {
         JsonReader reader = new JsonReader(new StringReader(text));
         try {
-            if (STRICT.read(reader) instanceof JsonObject object && reader.peek() == JsonToken.END_DOCUMENT) {
+            requireRoom(reader);
+            if (reader.peek() == JsonToken.END_DOCUMENT && STRICT.fromJson(text) instanceof JsonObject object) {
                 return new Fields(object);
             }
             throw new InvalidInputException("the text is not one JSON object", "not_json");
@@ -42,6 +58,43 @@ public record Fields(JsonObject json) {
             throw new InvalidInputException(
                     "the JSON is broken" + (position.find() ? " at " + position.group() : ""), "not_json");
         }
+    }
+
+    /** Reads one value, and keeps nothing. As a tree, JSON can need forty times the size of its text. */
+    private static void requireRoom(JsonReader reader) throws IOException {
+        int mostValues = HeapShare.limitOfOne(MOST_JSON_VALUES * BYTES_OF_A_VALUE) / BYTES_OF_A_VALUE;
+        int valueCount = 0;
+        int level = 0;
+        do {
+            int change = step(reader);
+            level += change;
+            valueCount += change < 0 ? 0 : 1;
+            if (level > MOST_JSON_LEVELS) {
+                throw new InvalidInputException(
+                        "the JSON is nested too deeply (expected: at most " + MOST_JSON_LEVELS + " levels)");
+            } else if (valueCount > mostValues) {
+                throw new InvalidInputException("the JSON has more than " + mostValues
+                        + " names and values (expected: only the parts that the test needs, or a larger -Xmx)");
+            }
+        } while (level > 0);
+    }
+
+    /** Reads one token, and returns the change of the level. */
+    private static int step(JsonReader reader) throws IOException {
+        JsonToken token = reader.peek();
+        switch (token) {
+            case BEGIN_OBJECT -> reader.beginObject();
+            case BEGIN_ARRAY -> reader.beginArray();
+            case END_OBJECT -> reader.endObject();
+            case END_ARRAY -> reader.endArray();
+            case NAME -> reader.nextName();
+            default -> reader.skipValue();
+        }
+        return switch (token) {
+            case BEGIN_OBJECT, BEGIN_ARRAY -> 1;
+            case END_OBJECT, END_ARRAY -> -1;
+            default -> 0;
+        };
     }
 
     /** {@return these fields with another value of one field} */

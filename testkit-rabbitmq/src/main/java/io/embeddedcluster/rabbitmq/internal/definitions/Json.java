@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.rabbitmq.internal.wire.AmqpException;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.Table;
@@ -17,6 +18,11 @@ import java.util.Map;
 /** Builds JSON, and converts between JSON and the values of AMQP. */
 public final class Json {
 
+    /**
+     * The levels of arguments, headers and policies in a definitions file, or in a request to the management API. A node refuses a deeper
+     * value.
+     */
+    @Limit("RabbitMQ")
     private static final int MOST_LEVELS = 16;
 
     private Json() {}

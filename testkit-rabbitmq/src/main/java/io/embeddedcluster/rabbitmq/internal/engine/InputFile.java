@@ -1,10 +1,12 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.SavedText;
+import io.embeddedcluster.internal.host.HeapShare;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.io.StringWriter;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,13 +19,20 @@ public final class InputFile {
 
     private static final String CLASS_PATH = "classpath:";
 
+    /**
+     * The size of a definitions file or of a {@code rabbitmq.conf}. The file may also fill at most a sixteenth of the heap. The start
+     * refuses a larger file.
+     */
+    @Limit("RabbitMQ")
+    private static final int MOST_FILE_BYTES = 256 << 20;
+
     private InputFile() {}
 
     /**
      * Returns the text of a resource of the class path, or else of a file.
      *
      * @param setting names the file in an error
-     * @throws IllegalArgumentException if there is no such resource or file, or if it has no text
+     * @throws IllegalArgumentException if there is no such resource or file, or if it has no text or too much text
      */
     public static String read(String setting, String location) {
         if (location.strip().startsWith("{") || location.contains("\n") || location.matches(".*(://.*@| = ).*")) {
@@ -31,19 +40,30 @@ public final class InputFile {
                     setting
                             + ": the text or the URL of a file, which may have a password (expected: a resource of the class path, or a path)");
         }
-        try (InputStream bytes = open(location);
-                Reader reader = SavedText.reader(bytes, StandardCharsets.UTF_8)) {
-            StringWriter text = new StringWriter();
-            reader.transferTo(text);
-            if (text.toString().indexOf(SavedText.UNREADABLE) >= 0) {
+        try (Reader reader =
+                SavedText.reader(new ByteArrayInputStream(bytes(setting, location)), StandardCharsets.UTF_8)) {
+            String text = reader.readAllAsString();
+            if (text.indexOf(SavedText.UNREADABLE) >= 0) {
                 throw new IllegalArgumentException(setting + ": " + location + " (expected: text in UTF-8)");
             }
-            return text.toString();
+            return text;
         } catch (IOException | InvalidPathException e) {
             throw new IllegalArgumentException(
                     setting + ": " + location + " (expected: a resource of the class path, or a readable file from "
                             + Path.of("").toAbsolutePath() + ")",
                     e);
+        }
+    }
+
+    private static byte[] bytes(String setting, String location) throws IOException {
+        int mostBytes = HeapShare.limit(2 * MOST_FILE_BYTES) / 2;
+        try (InputStream in = open(location)) {
+            byte[] bytes = in.readNBytes(mostBytes + 1);
+            if (bytes.length > mostBytes) {
+                throw new IllegalArgumentException(setting + ": " + location + " has more than " + (mostBytes >> 20)
+                        + " MiB (expected: only the parts that the test needs, or a larger -Xmx)");
+            }
+            return bytes;
         }
     }
 

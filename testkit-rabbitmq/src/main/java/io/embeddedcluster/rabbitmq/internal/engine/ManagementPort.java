@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.engine;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.EngineException;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.engine.live.NodeSlot;
@@ -23,7 +24,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ManagementPort implements AutoCloseable {
 
-    /** RabbitMQ's default of {@code management.http.max_body_size}. */
+    /**
+     * The size of the body of a request to the management API, which refuses a larger body. This is RabbitMQ's default of {@code
+     * management.http.max_body_size}.
+     */
+    @Limit("RabbitMQ")
     private static final int MOST_BODY_BYTES = 10_000_000;
 
     private final NodeSlot<RabbitNode> slot;

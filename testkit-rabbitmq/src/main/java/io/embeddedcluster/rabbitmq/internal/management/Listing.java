@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.rabbitmq.internal.definitions.Accounts;
 import io.embeddedcluster.rabbitmq.internal.definitions.Json;
 import java.util.Comparator;
@@ -21,6 +22,9 @@ import java.util.regex.PatternSyntaxException;
 record Listing(Map<String, String> query) {
 
     private static final int DEFAULT_PAGE_SIZE = 100;
+
+    /** The entries of one page of the management API. As in RabbitMQ, a node refuses a higher {@code page_size}. */
+    @Limit("RabbitMQ")
     private static final int MOST_PAGE_SIZE = 500;
 
     JsonElement of(List<JsonObject> entries) {

@@ -4,6 +4,7 @@ import io.embeddedcluster.internal.engine.live.NodeProgram;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.rabbitmq.internal.channel.Broker;
 import io.embeddedcluster.rabbitmq.internal.channel.DirectReplies;
 import io.embeddedcluster.rabbitmq.internal.channel.Login;
@@ -37,6 +38,8 @@ public final class RabbitNode implements NodeProgram {
 
     private static final Duration HANDOVER_PAUSE = Duration.ofMillis(2);
 
+    private static final Log LOG = Log.of(RabbitNode.class);
+
     private enum State {
         STARTING,
         SERVING,
@@ -50,6 +53,7 @@ public final class RabbitNode implements NodeProgram {
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
     private State state = State.STARTING;
     private boolean isFull;
+    private boolean hasWarned;
 
     /** Makes a node that has not started. */
     public RabbitNode(Host host, NodeSetup setup) {
@@ -132,21 +136,32 @@ public final class RabbitNode implements NodeProgram {
         Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
         alarms.addAll(node.setup().raisedAlarms().get());
         boolean wasFull = isFull;
-        isFull = queues.heapBytes() + broker.delayed().heapBytes()
-                >= node.config().memoryWatermarkBytes(node.setup().nodeCount());
+        long heapBytes = queues.heapBytes() + broker.delayed().heapBytes();
+        long mostBytes = node.config().memoryWatermarkBytes(node.setup().nodeCount());
+        isFull = heapBytes >= mostBytes;
+        // With a slow consumer, the alarm comes and goes all the time.
+        hasWarned &= heapBytes >= mostBytes / 2;
         if (isFull && !wasFull) {
-            node.host()
-                    .journal()
-                    .record(
-                            "memory-full",
-                            "reason=its messages fill "
-                                    + node.config()
-                                            .watermarkInWords(node.setup().nodeCount()));
+            reportFullMemory();
         }
         if (isFull) {
             alarms.add(Alarm.MEMORY);
         }
         node.alarms().set(alarms);
+    }
+
+    /** A blocked publisher only waits, so without the line in the log, the test would hang without a reason. */
+    private void reportFullMemory() {
+        String reason = "its messages fill "
+                + node.config().watermarkInWords(node.setup().nodeCount());
+        node.host().journal().record("memory-full", "reason=" + reason);
+        if (!hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "{} blocks all publishers with a memory alarm, because {}",
+                    node.host().name(),
+                    reason);
+        }
     }
 
     @Override

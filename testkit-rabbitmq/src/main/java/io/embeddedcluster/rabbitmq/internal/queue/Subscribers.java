@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.queue;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.rabbitmq.internal.topology.QueueDefinition;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldReader;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldWriter;
@@ -20,7 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @spec https://www.rabbitmq.com/docs/consumer-priority Consumer priorities
  */
 final class Subscribers {
-    /** A quorum queue takes this prefetch count for no limit. */
+
+    /**
+     * The unacknowledged messages of a consumer of a quorum queue that has set no prefetch count. As in RabbitMQ, further messages wait in
+     * the queue.
+     */
+    @Limit("RabbitMQ")
     private static final int MOST_QUORUM_PREFETCH = 2_000;
 
     private final QueueDefinition queue;

@@ -121,11 +121,9 @@ public final class Router {
             case DIRECT -> keys.forEach(key -> matching.addAll(byKey.getOrDefault(key, Set.of())));
             case FANOUT -> byKey.values().forEach(matching::addAll);
             case TOPIC ->
-                byKey.forEach((pattern, bindings) -> {
-                    if (keys.stream().anyMatch(key -> matchesTopic(words(pattern), words(key)))) {
-                        matching.addAll(bindings);
-                    }
-                });
+                keys.stream()
+                        .flatMap(key -> host.patternsOf(exchange.name().name(), key).stream())
+                        .forEach(pattern -> matching.addAll(byKey.getOrDefault(pattern, Set.of())));
             case HEADERS ->
                 byKey.values().stream()
                         .flatMap(Set::stream)
@@ -133,30 +131,6 @@ public final class Router {
                         .forEach(matching::add);
         }
         return matching;
-    }
-
-    private static String[] words(String key) {
-        return key.isEmpty() ? new String[0] : key.split("\\.", -1);
-    }
-
-    /** {@code *} stands for one word, and {@code #} for any number of words. */
-    private static boolean matchesTopic(String[] pattern, String[] words) {
-        // Whether the parts of the pattern so far match this many words.
-        boolean[] matches = new boolean[words.length + 1];
-        matches[0] = true;
-        for (String part : pattern) {
-            if (part.equals("#")) {
-                for (int count = 1; count <= words.length; count++) {
-                    matches[count] |= matches[count - 1];
-                }
-            } else {
-                for (int count = words.length; count > 0; count--) {
-                    matches[count] = matches[count - 1] && (part.equals("*") || part.equals(words[count - 1]));
-                }
-                matches[0] = false;
-            }
-        }
-        return matches[words.length];
     }
 
     private boolean matchesHeaders(Table arguments) {

@@ -57,6 +57,11 @@ public final class Topology {
         return virtualHost(name.virtualHost()).flatMap(host -> host.queue(name.name()));
     }
 
+    /** {@return how many queues all virtual hosts have} */
+    public int queueCount() {
+        return queuesById.size();
+    }
+
     /** {@return the queues of all virtual hosts} */
     public List<QueueDefinition> queues() {
         return List.copyOf(queuesById.values());

@@ -27,6 +27,12 @@ public final class VirtualHost {
     /** By their source, and then by their key. No inner collection is empty. */
     private final Map<String, Map<String, Set<Binding>>> bindings = new LinkedHashMap<>();
 
+    /** The same bindings by their destination. No set is empty. */
+    private final Map<Resource, Set<Binding>> byDestination = new LinkedHashMap<>();
+
+    /** The keys of the bindings of each topic exchange. */
+    private final Map<String, TopicPatterns> patterns = new LinkedHashMap<>();
+
     private final Set<Policy> policies =
             new TreeSet<>(Comparator.comparing(Policy::name).thenComparing(Policy::isOfOperator));
     private final List<Permission> permissions = new ArrayList<>();
@@ -102,6 +108,12 @@ public final class VirtualHost {
         return bindings.getOrDefault(source, Map.of());
     }
 
+    /** {@return the binding keys of a topic exchange that match a routing key} */
+    List<String> patternsOf(String source, String key) {
+        TopicPatterns known = patterns.get(source);
+        return known == null ? List.of() : known.matching(key);
+    }
+
     /** {@return whether this binding exists} */
     public boolean has(Binding binding) {
         return bindingsOf(binding.source())
@@ -174,10 +186,18 @@ public final class VirtualHost {
     }
 
     void add(Binding binding) {
-        if (exchanges.containsKey(binding.source()) && has(binding.destination())) {
-            bindings.computeIfAbsent(binding.source(), source -> new LinkedHashMap<>())
+        Exchange source = exchanges.get(binding.source());
+        if (source != null && has(binding.destination())) {
+            bindings.computeIfAbsent(binding.source(), _ -> new LinkedHashMap<>())
                     .computeIfAbsent(binding.key(), key -> new LinkedHashSet<>())
                     .add(binding);
+            byDestination
+                    .computeIfAbsent(binding.destination(), _ -> new LinkedHashSet<>())
+                    .add(binding);
+            if (source.type() == ExchangeType.TOPIC) {
+                patterns.computeIfAbsent(binding.source(), _ -> new TopicPatterns())
+                        .add(binding.key());
+            }
         }
     }
 
@@ -187,11 +207,20 @@ public final class VirtualHost {
             return;
         }
         Map<String, Set<Binding>> byKey = bindingsOf(binding.source());
-        byKey.computeIfPresent(binding.key(), (key, some) -> some.remove(binding) && some.isEmpty() ? null : some);
+        removeFrom(byKey, binding.key(), binding);
+        removeFrom(byDestination, binding.destination(), binding);
+        if (!byKey.containsKey(binding.key())) {
+            Optional.ofNullable(patterns.get(binding.source())).ifPresent(known -> known.remove(binding.key()));
+        }
         if (byKey.isEmpty()) {
             bindings.remove(binding.source());
+            patterns.remove(binding.source());
             exchange(binding.source()).filter(Exchange::isAutoDelete).ifPresent(exchange -> remove(exchange.name()));
         }
+    }
+
+    private static <K> void removeFrom(Map<K, Set<Binding>> sets, K key, Binding binding) {
+        sets.computeIfPresent(key, (_, some) -> some.remove(binding) && some.isEmpty() ? null : some);
     }
 
     /** Removes a queue or an exchange with its bindings. */
@@ -200,11 +229,12 @@ public final class VirtualHost {
             queues.remove(resource.name());
         } else {
             exchanges.remove(resource.name());
-            bindings.remove(resource.name());
+            bindingsOf(resource.name()).values().stream()
+                    .flatMap(Set::stream)
+                    .toList()
+                    .forEach(this::remove);
         }
-        bindings().stream()
-                .filter(binding -> binding.destination().equals(resource))
-                .forEach(this::remove);
+        List.copyOf(byDestination.getOrDefault(resource, Set.of())).forEach(this::remove);
     }
 
     void put(Policy policy) {

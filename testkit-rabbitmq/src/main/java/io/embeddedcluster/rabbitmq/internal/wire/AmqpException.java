@@ -1,11 +1,13 @@
 package io.embeddedcluster.rabbitmq.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.util.Arrays;
 
 /** An error that closes a channel or a connection. AMQP calls this an exception, and it ends the method that has caused it. */
 public final class AmqpException extends RuntimeException {
 
-    /** The length of the longest short string. */
+    /** The size of a name or of a routing key, which is a short string of AMQP. A client or a node refuses a longer text. */
+    @Limit("RabbitMQ")
     public static final int MOST_TEXT_BYTES = 255;
 
     private static final long serialVersionUID = 1L;

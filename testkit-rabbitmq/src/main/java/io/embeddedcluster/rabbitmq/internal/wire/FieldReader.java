@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,11 @@ import java.util.function.Function;
  */
 public final class FieldReader {
 
-    /** Deeper tables would fill the stack. */
+    /**
+     * The levels of tables and arrays in the headers of a message, or in arguments. A node ends the connection of a client that sends a
+     * deeper value.
+     */
+    @Limit("RabbitMQ")
     private static final int MOST_LEVELS = 200;
 
     private final ByteBuffer in;
