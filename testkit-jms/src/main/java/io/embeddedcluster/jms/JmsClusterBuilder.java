@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.config.SettingNames;
 import io.embeddedcluster.internal.engine.BuilderWithDefaults;
 import io.embeddedcluster.internal.fault.RunningClusters;
@@ -15,6 +16,10 @@ import java.util.Set;
 
 /** The settings of a cluster, which {@link #start()} starts. {@link JmsCluster#builder()} makes a builder. Threading: one thread. */
 public final class JmsClusterBuilder extends BuilderWithDefaults {
+
+    /** The brokers of a cluster, which are a pair. The builder refuses a higher number. */
+    @Limit("JMS")
+    private static final int MOST_NODES = 2;
 
     private static final int MOST_PORT = 65_535;
 
@@ -42,7 +47,7 @@ public final class JmsClusterBuilder extends BuilderWithDefaults {
      * @param count 1, which is the default, or 2 for a pair
      */
     public JmsClusterBuilder nodes(int count) {
-        if (count < 1 || count > 2) {
+        if (count < 1 || count > MOST_NODES) {
             throw new IllegalArgumentException("nodes: " + count + " (expected: 1, or 2 for a pair)");
         }
         nodeCount = count;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.api.core.client.ActiveMQClient;
 import org.apache.activemq.artemis.core.postoffice.QueueBinding;
@@ -95,6 +96,11 @@ public final class ArtemisBroker implements Broker {
     @Override
     public List<StoredMessage> messages(QueueName name) {
         return find(name).map(server()::messages).orElse(List.of());
+    }
+
+    @Override
+    public Set<String> ids(QueueName name) {
+        return find(name).map(server()::ids).orElse(Set.of());
     }
 
     @Override

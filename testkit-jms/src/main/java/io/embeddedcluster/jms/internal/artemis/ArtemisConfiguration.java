@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.internal.artemis;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,13 @@ final class ArtemisConfiguration {
                     + "|connector|bridge|federation|discoveryGroup|broadcastGroup)\\w*Configurations?\\b.*|AMQPConnection.*|lockCoordinator.*"
                     + "|acceptorConfigurations(?!\\.artemis\\.(extraP|p)arams\\.(?!host$|port$|ssl|protocols$)).*");
 
+    /**
+     * The part of the heap in which Artemis keeps messages, in place of the 50 % of its release. Further messages wait in pages on its disk.
+     * The config {@code globalMaxSize} sets another size.
+     */
+    @Limit("JMS")
+    private static final int MEMORY_PERCENT = 25;
+
     private static final int JOURNAL_FILE_BYTES = 1 << 20;
 
     /** The node ends a silent connection to the partner much earlier, in cluster time. */
@@ -68,6 +76,7 @@ final class ArtemisConfiguration {
                 .setCriticalAnalyzer(false)
                 .setConfigurationFileRefreshPeriod(-1)
                 .setMaxDiskUsage(-1)
+                .setGlobalMaxSize(Runtime.getRuntime().maxMemory() / 100 * MEMORY_PERCENT)
                 .setJournalType(JournalType.NIO)
                 // Only a power loss could show a missing sync. The broker still writes before it answers.
                 .setJournalDatasync(false)

@@ -2,6 +2,7 @@ package io.embeddedcluster.jms.internal.artemis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.embeddedcluster.jms.internal.bridge.Bodies;
 import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import java.util.LinkedHashMap;
@@ -55,7 +56,11 @@ final class ArtemisMessages {
         Map<String, String> fields = new LinkedHashMap<>();
         try {
             ICoreMessage core = message.toCore();
-            fields.put(StoredMessage.BODY, body(core));
+            fields.put(
+                    StoredMessage.BODY,
+                    message.getWholeMessageSize() > Bodies.MOST_BYTES_OF_ONE
+                            ? "(the body of message " + id + ", which is too large for the heap of the test)"
+                            : body(core));
             texts(core.toPropertyMap()).forEach((name, value) -> {
                 if (!HEADER.matcher(name).matches() && !(jmsId.isEmpty() && STOMP_HEADERS.contains(name))) {
                     fields.putIfAbsent(name, value);

@@ -1,11 +1,14 @@
 package io.embeddedcluster.jms.internal.artemis;
 
+import io.embeddedcluster.jms.internal.bridge.Bodies;
 import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import java.io.File;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.activemq.artemis.core.config.Configuration;
@@ -44,8 +47,27 @@ final class ArtemisServer extends ActiveMQServerImpl {
     /** {@return the messages that no consumer has finished, oldest first} */
     List<StoredMessage> messages(Queue queue) {
         Map<Long, StoredMessage> byId = new TreeMap<>();
-        Consumer<MessageReference> add = reference -> byId.computeIfAbsent(
-                reference.getMessageID(), id -> ArtemisMessages.read(reference.getMessage(), queue));
+        Bodies bodies = new Bodies();
+        visit(
+                queue,
+                reference -> byId.computeIfAbsent(reference.getMessageID(), _ -> {
+                    StoredMessage message = ArtemisMessages.read(reference.getMessage(), queue);
+                    if (!bodies.take(message)) {
+                        throw Bodies.tooMany(ArtemisMessages.name(queue));
+                    }
+                    return message;
+                }));
+        return List.copyOf(byId.values());
+    }
+
+    Set<String> ids(Queue queue) {
+        Set<String> ids = new HashSet<>();
+        visit(queue, reference -> ids.add(String.valueOf(reference.getMessageID())));
+        return ids;
+    }
+
+    /** Visits each message that no consumer has finished at least once. */
+    private void visit(Queue queue, Consumer<MessageReference> add) {
         Runnable addHeld = () -> {
             for (var consumer : queue.getConsumers()) {
                 // During an acknowledgement, which has this lock, neither the consumer nor the transaction lists the
@@ -64,7 +86,6 @@ final class ArtemisServer extends ActiveMQServerImpl {
             ready.forEachRemaining(add);
         }
         addHeld.run();
-        return List.copyOf(byId.values());
     }
 
     /** A confirmed message enters its queue in a task. The library's flush alone does not wait for a task that has no thread yet. */

@@ -2,6 +2,7 @@ package io.embeddedcluster.jms.internal.bridge;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One run of a real broker, from its start to its stop. An adapter implements it inside the class loader of the library, and has a public
@@ -17,8 +18,11 @@ public interface Broker {
     /** {@return the queues and the subscriptions of topics, without the broker's own} */
     Map<QueueName, QueueCounts> queues() throws Exception;
 
-    /** {@return the messages that no consumer has finished, oldest first; empty if there is no such queue} */
+    /** {@return the messages that no consumer has finished, oldest first; empty if there is no such queue} It throws if their {@link Bodies} do not fit. */
     List<StoredMessage> messages(QueueName queue) throws Exception;
+
+    /** {@return the ids of the {@link #messages}} It needs no heap for their bodies. */
+    Set<String> ids(QueueName queue) throws Exception;
 
     /**
      * Tells the broker that it is killed. Its connections close next, and then its folder is copied. A killed process could not react to

@@ -4,6 +4,7 @@ import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.engine.Polling;
 import io.embeddedcluster.internal.history.PlainRecording;
 import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.queue.LedgerRoom;
 import io.embeddedcluster.internal.queue.Mishap;
 import io.embeddedcluster.internal.queue.QueueEvent;
 import io.embeddedcluster.internal.queue.QueueEvent.Answer;
@@ -37,6 +38,9 @@ public final class MessageLedger {
     /** A broker reports some steps a moment before or after its queue shows them. */
     private static final Duration STEP_LIMIT = Duration.ofSeconds(2);
 
+    /** A count of the waiting messages visits all queues. */
+    private static final int SENDS_BETWEEN_COUNTS = 1_000;
+
     /** The ids of the messages that the broker of one term has. */
     public record Stock(Term term, Map<QueueName, Set<String>> ids) {
 
@@ -63,6 +67,8 @@ public final class MessageLedger {
     private final Recent<String, Copy> byJmsId = new Recent<>();
     private final Recent<String, List<MessageStep>> preparedByXid = new Recent<>();
     private final AtomicLong confirmedCount = new AtomicLong();
+    private final LedgerRoom room = new LedgerRoom(1);
+    private long sendCount;
     private boolean hasMessages;
     private long forgottenMicros;
 
@@ -121,7 +127,11 @@ public final class MessageLedger {
         Map<String, String> fields = new LinkedHashMap<>(step.message().fields());
         fields.keySet().removeAll(TRACE_PROPERTIES);
         hasMessages = true;
-        book.sent(copy, RecordText.of(fields.toString()));
+        if (hasRoom()) {
+            book.sent(copy, RecordText.of(fields.toString()));
+        } else {
+            book.storedCount++;
+        }
         byJmsId.put(copy.isMoved ? "" : copy.jmsId, copy);
         String destination = book.queue.destination();
         if (!book.queue.subscription().isEmpty()
@@ -147,6 +157,21 @@ public final class MessageLedger {
         } else {
             log.skipSend(destination);
         }
+    }
+
+    private boolean hasRoom() {
+        if (++sendCount % SENDS_BETWEEN_COUNTS == 0
+                && !room.holds(books.values().stream()
+                        .mapToLong(book -> book.present.size())
+                        .sum())) {
+            books.values().forEach(book -> book.present.clear());
+        }
+        return !room.hasOverflowed();
+    }
+
+    /** Throws {@link IllegalStateException} if this ledger has given up, because the queues had too many messages. */
+    public synchronized void requireComplete() {
+        room.requireComplete();
     }
 
     /** Keeps the steps of an XA transaction, which can outlive its broker. */
@@ -203,9 +228,16 @@ public final class MessageLedger {
     public void compare(Supplier<Stock> broker) {
         long readMicros = log.tick();
         List<Owed> missing = owed();
+        if (hasOverflowed()) {
+            return;
+        }
         Stock stock =
                 Polling.ask("the broker has reported all steps", STEP_LIMIT, broker, present -> sift(missing, present));
         judge(missing, stock, readMicros);
+    }
+
+    private synchronized boolean hasOverflowed() {
+        return room.hasOverflowed();
     }
 
     private synchronized List<Owed> owed() {
@@ -266,7 +298,8 @@ public final class MessageLedger {
 
     /** {@return the findings as of the last {@link #compare}, without causes} */
     public synchronized List<Finding> findings() {
-        return mishaps.findings();
+        return Stream.concat(mishaps.findings().stream(), room.findings(log.tick()).stream())
+                .toList();
     }
 
     /** {@return one line with the numbers of messages, and a story of each kind} */
@@ -295,6 +328,7 @@ public final class MessageLedger {
         forgottenMicros = log.tick();
         books.values().forEach(book -> book.judgeRepeats(forgottenMicros));
         mishaps.clear();
+        room.reset();
         confirmedCount.set(0);
     }
 }

@@ -1,5 +1,7 @@
 package io.embeddedcluster.jms.internal.classic;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.jms.internal.bridge.Bodies;
 import io.embeddedcluster.jms.internal.bridge.Broker;
 import io.embeddedcluster.jms.internal.bridge.BrokerListener;
 import io.embeddedcluster.jms.internal.bridge.BrokerSpec;
@@ -11,9 +13,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.activemq.broker.BrokerPlugin;
 import org.apache.activemq.broker.BrokerService;
@@ -41,6 +45,13 @@ public final class ClassicBroker implements Broker {
     /** A subscriber that is not durable loses its oldest messages if it is so far behind. */
     private static final int PENDING_MESSAGE_LIMIT = 1_000;
 
+    /**
+     * The part of the heap in which ActiveMQ Classic keeps messages, in place of the 70 % of its release. Further messages wait on its disk.
+     * The config {@code systemUsage.memoryUsage.limit} sets another size.
+     */
+    @Limit("JMS")
+    private static final int MEMORY_PERCENT = 25;
+
     private final BrokerService service = new BrokerService();
     private final AtomicBoolean isFrozen = new AtomicBoolean();
     private final BrokerListener listener;
@@ -57,6 +68,7 @@ public final class ClassicBroker implements Broker {
         service.setBrokerName(spec.name());
         service.setUseJmx(false);
         service.setUseShutdownHook(false);
+        service.getSystemUsage().getMemoryUsage().setPercentOfJvmHeap(MEMORY_PERCENT);
         service.setDataDirectoryFile(folder.toFile());
         service.setPersistenceAdapter(ClassicStore.in(folder.resolve("kahadb")));
         service.setDestinations(Stream.concat(
@@ -139,7 +151,22 @@ public final class ClassicBroker implements Broker {
 
     @Override
     public List<StoredMessage> messages(QueueName name) {
-        return steps.unfinished(name);
+        List<StoredMessage> messages = unfinished(name);
+        if (messages.stream().anyMatch(message -> message.fields().isEmpty())) {
+            throw Bodies.tooMany(name);
+        }
+        return messages;
+    }
+
+    @Override
+    public Set<String> ids(QueueName name) {
+        return unfinished(name).stream().map(StoredMessage::id).collect(Collectors.toSet());
+    }
+
+    private List<StoredMessage> unfinished(QueueName name) {
+        return steps.unfinished.of(
+                name,
+                () -> queues().getOrDefault(name, new QueueCounts(0, 0, true)).messageCount());
     }
 
     @Override

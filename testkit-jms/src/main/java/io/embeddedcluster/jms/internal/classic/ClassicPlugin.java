@@ -43,7 +43,7 @@ final class ClassicPlugin extends BrokerFilter {
 
     @Override
     public void start() throws Exception {
-        ClassicStore.read(getBrokerService().getPersistenceAdapter(), steps::keep);
+        ClassicStore.read(getBrokerService().getPersistenceAdapter(), steps.unfinished::add);
         super.start();
         recovered.addAll(List.of(getPreparedTransactions(getBrokerService().getAdminConnectionContext())));
     }

@@ -7,8 +7,6 @@ import io.embeddedcluster.jms.internal.bridge.QueueName;
 import io.embeddedcluster.jms.internal.bridge.StoredMessage;
 import java.net.URI;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,8 +31,7 @@ final class Steps {
     /** By the id of a connection. A client that reconnects keeps its id. */
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
-    /** The unfinished messages. The store does not have them all: it writes late, and only the persistent messages. */
-    private final Map<QueueName, Map<String, StoredMessage>> unfinished = new HashMap<>();
+    final Unfinished unfinished = new Unfinished();
 
     /** The steps of the XA transactions of this run. */
     private final Map<TransactionId, Collection<MessageStep>> pending = new ConcurrentHashMap<>();
@@ -63,15 +60,9 @@ final class Steps {
         int port = isMoved || message.getProducerId() == null
                 ? 0
                 : ports.getOrDefault(message.getProducerId().getConnectionId(), 0);
-        keep(queue, stored);
+        unfinished.add(queue, stored);
         String lane = port == 0 ? "" : ClassicMessages.lane(message);
         listener.step(new MessageStep(Kind.SENT, queue, stored, port, lane, false, ""));
-    }
-
-    void keep(QueueName queue, StoredMessage message) {
-        synchronized (unfinished) {
-            unfinished.computeIfAbsent(queue, first -> new LinkedHashMap<>()).put(message.id(), message);
-        }
     }
 
     /** A queue gets the message of a transaction only at its commit, which may come in a later run. */
@@ -111,7 +102,7 @@ final class Steps {
     void committedRecovered(TransactionId xid) {
         for (MessageStep step : listener.recovered(xid.getTransactionKey())) {
             if (step.kind() == Kind.SENT) {
-                keep(step.queue(), step.message());
+                unfinished.add(step.queue(), step.message());
                 listener.step(step);
             } else {
                 finish(step);
@@ -153,25 +144,12 @@ final class Steps {
 
     private void finish(MessageStep step) {
         listener.step(step);
-        synchronized (unfinished) {
-            unfinished
-                    .getOrDefault(step.queue(), new HashMap<>())
-                    .remove(step.message().id());
-        }
+        unfinished.remove(step.queue(), step.message().id());
     }
 
     void deleted(QueueName queue) {
         listener.deleted(queue);
-        synchronized (unfinished) {
-            unfinished.remove(queue);
-        }
-    }
-
-    /** {@return the unfinished messages of a queue, oldest first} */
-    List<StoredMessage> unfinished(QueueName queue) {
-        synchronized (unfinished) {
-            return List.copyOf(unfinished.getOrDefault(queue, Map.of()).values());
-        }
+        unfinished.removeAll(queue);
     }
 
     /** Reports a step before the store commits it. A prepared transaction has only the later call. */

@@ -51,7 +51,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Runs real JMS brokers in this JVM, each behind a node of the testkit. Threading: any thread but an event loop. */
@@ -362,6 +361,7 @@ public final class JmsEngine extends LiveEngine {
      * Returns the bodies of the messages in the queue with this label.
      *
      * @throws IllegalArgumentException if the broker has no such queue
+     * @throws EngineException if the bodies do not fit into the heap
      */
     public List<String> bodies(String label) {
         Set<QueueName> all = ask(Broker::queues).keySet();
@@ -382,9 +382,7 @@ public final class JmsEngine extends LiveEngine {
         return awaitActive((index, term) -> brokers.get(index).ask(broker -> {
             Map<QueueName, Set<String>> ids = new HashMap<>();
             for (QueueName queue : broker.queues().keySet()) {
-                ids.put(
-                        queue,
-                        broker.messages(queue).stream().map(StoredMessage::id).collect(Collectors.toSet()));
+                ids.put(queue, broker.ids(queue));
             }
             return new MessageLedger.Stock(term, ids);
         }));

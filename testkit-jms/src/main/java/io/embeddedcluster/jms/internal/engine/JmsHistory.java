@@ -48,6 +48,7 @@ final class JmsHistory extends MessageHistory {
 
     CheckResult checkMessages() {
         ledger.compare(engine::stock);
+        ledger.requireComplete();
         return resultOf(ledger.hasMessages(), ledger.summary(), ledger.findings(), CAUSES);
     }
 

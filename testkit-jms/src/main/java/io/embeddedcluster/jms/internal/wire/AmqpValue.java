@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,13 @@ record AmqpValue(long descriptor, @Nullable Object content) {
 
     static final AmqpValue NULL = new AmqpValue(-1, null);
 
+    /**
+     * The levels of the values in a frame of AMQP 1.0, apart from the body of a message. After a deeper frame, the rest of the connection
+     * passes as bytes.
+     */
+    @Limit("JMS")
     private static final int MOST_DEPTH = 16;
+
     private static final int MOST_ELEMENTS = 1 << 16;
 
     static AmqpValue read(ByteBuffer in) {

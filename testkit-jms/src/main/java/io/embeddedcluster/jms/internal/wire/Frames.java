@@ -1,5 +1,7 @@
 package io.embeddedcluster.jms.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -10,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** Cuts the bytes of one direction into frames. */
 final class Frames extends WaitingBytes {
 
-    /** A larger frame passes as it comes. */
+    /**
+     * The size of one frame that the link in front of a broker reads. It may also fill at most an eighth of the heap. A larger frame and the
+     * rest of its connection pass as bytes, so faults for requests cannot act there.
+     */
+    @Limit("JMS")
     private static final int MOST_FRAME_BYTES = 128 << 20;
 
     private final boolean isOfClient;
@@ -53,8 +59,9 @@ final class Frames extends WaitingBytes {
     ByteBuffer peek(Protocol protocol) {
         ByteBuffer bytes = waiting();
         long sizeBytes = bytes.hasRemaining() ? protocol.frameBytes(waiting(), isOfClient) : 0;
-        if (sizeBytes < 0 || sizeBytes > MOST_FRAME_BYTES || (sizeBytes == 0 && bytes.remaining() > MOST_FRAME_BYTES)) {
-            throw new IllegalArgumentException("a frame is larger than " + MOST_FRAME_BYTES + " bytes");
+        int mostBytes = HeapShare.limit(MOST_FRAME_BYTES);
+        if (sizeBytes < 0 || sizeBytes > mostBytes || (sizeBytes == 0 && bytes.remaining() > mostBytes)) {
+            throw new IllegalArgumentException("a frame is larger than " + mostBytes + " bytes");
         }
         return sizeBytes == 0 || sizeBytes > bytes.remaining() ? null : bytes.slice(bytes.position(), (int) sizeBytes);
     }

@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,11 @@ final class OpenWireReader {
 
     private static final int LEAST_VERSION = 9;
     private static final int MOST_VERSION = 12;
+
+    /** The levels of the structures in a command of OpenWire. After a deeper command, the rest of the connection passes as bytes. */
+    @Limit("JMS")
     private static final int MOST_DEPTH = 16;
+
     private static final String MESSAGE = "izccccncsiszlbnlsyyncziAlszzAllZ";
 
     /** An object of the protocol with its fields, which can be null. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.jms.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -29,6 +30,9 @@ final class Stomp implements Protocol {
             "NACK", RequestKind.ACKNOWLEDGE,
             "COMMIT", RequestKind.COMMIT,
             "ABORT", RequestKind.ROLLBACK);
+
+    /** The size of the headers of a frame of STOMP. After larger headers, the rest of the connection passes as bytes. */
+    @Limit("JMS")
     private static final int MOST_HEAD_BYTES = 1 << 16;
 
     /** Of more deliveries without an acknowledgement of their own, the connection forgets the oldest. */
