@@ -169,7 +169,7 @@ class RawBytesTest {
 
         passes(near, far, header + "61");
 
-        assertThat(link.summary()).endsWith("because it has a message of more than 64 MiB");
+        assertThat(link.summary()).containsPattern("because it has a message of more than \\d+ MiB");
     }
 
     /** HTTP, ZMTP 1.0 with a long identity, and ZMTP 2.0. */

@@ -1,5 +1,6 @@
 package io.embeddedcluster.zeromq.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.edge.EdgeRequest;
 import io.embeddedcluster.internal.edge.RequestSubject;
 import io.embeddedcluster.internal.host.Buffers;
@@ -24,7 +25,14 @@ import java.util.Queue;
  * so the sender feels the receiver as it would without the link.
  */
 final class Direction implements StreamHandler, ZmtpReader.Parts {
+
+    /**
+     * The messages of one direction of a connection that faults delay at the same time. They may also have at most the size of the largest
+     * message. Beyond the limit, the sender waits.
+     */
+    @Limit("ZeroMQ")
     private static final int MAX_DELAYED_COUNT = 10_000;
+
     private static final String ENDED = "its connection ended while it waited in the link";
 
     /** @param needsAllEarlier whether the step waits for the delayed messages */
@@ -177,7 +185,7 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
     }
 
     private void adjustReading() {
-        boolean hasRoom = delayed.size() < MAX_DELAYED_COUNT && delayedBytes < ZmtpReader.MAX_MESSAGE_BYTES;
+        boolean hasRoom = delayed.size() < MAX_DELAYED_COUNT && delayedBytes < ZmtpReader.MOST_HELD_BYTES;
         if (!connection.hasEnded()) {
             connection.stream(!isToBinder).reading(!isHeld && steps.isEmpty() && hasRoom && target().isWritable());
         }

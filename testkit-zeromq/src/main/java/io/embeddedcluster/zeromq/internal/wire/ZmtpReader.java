@@ -1,5 +1,7 @@
 package io.embeddedcluster.zeromq.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,7 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @spec https://rfc.zeromq.org/spec/37/ ZMTP 3.1
  */
 final class ZmtpReader {
-    static final int MAX_MESSAGE_BYTES = 64 << 20;
+
+    /**
+     * The size of one message that the link reads, with 64 bytes for each frame. It may also fill at most 1/32 of the heap. A larger message
+     * and the rest of its connection pass as bytes, so the link cannot count or disturb their messages.
+     */
+    @Limit("ZeroMQ")
+    private static final int MOST_MESSAGE_BYTES = 64 << 20;
+
+    /** The history copies a message several times, and needs two digits for a binary byte. */
+    static final int MOST_HELD_BYTES = HeapShare.limit(4 * MOST_MESSAGE_BYTES) / 4;
 
     /** A frame needs about this much heap beside its bytes. */
     private static final int FRAME_OVERHEAD_BYTES = 64;
@@ -108,8 +119,9 @@ final class ZmtpReader {
     private void readHeader(byte next) {
         if (header.put(next).position() == headerBytes(header)) {
             long size = (header.get(0) & LONG) == 0 ? header.get(1) & 0xff : header.getLong(1);
-            if (size < 0 || size > MAX_MESSAGE_BYTES - heldBytes) {
-                giveUp("it has a message of more than " + (MAX_MESSAGE_BYTES >> 20) + " MiB");
+            if (size < 0 || size > MOST_HELD_BYTES - heldBytes) {
+                giveUp("it has a message of more than " + (MOST_HELD_BYTES >> 20) + " MiB"
+                        + (MOST_HELD_BYTES < MOST_MESSAGE_BYTES ? " (expected: a larger -Xmx)" : ""));
             } else {
                 frame = ByteBuffer.allocate(header.position() + (int) size).put(header.flip());
                 header.clear();
