@@ -1,7 +1,9 @@
 package io.embeddedcluster.sql.internal.link;
 
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Stream;
 import io.embeddedcluster.internal.host.StreamHandler;
+import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.passage.Passage;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import io.embeddedcluster.sql.internal.wire.CallProtocol;
@@ -25,6 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Moves the bytes of one connection. The server gets the next request only when the client has got the last answer. */
 final class SqlConnection implements Protocol.Server {
+
+    private static final Log LOG = Log.of(SqlConnection.class);
+
+    /** The link copies a request a few times, and never copies a row. */
+    private static final int MOST_REQUEST_BYTES = HeapShare.limit(Protocol.MOST_BYTES);
+
+    private static final int MOST_ROW_BYTES = HeapShare.limitOfOne(Protocol.MOST_BYTES);
 
     /** The link reads no more if so many bytes wait behind a request or an answer. */
     private static final int MOST_WAITING_BYTES = 4 << 20;
@@ -210,6 +219,9 @@ final class SqlConnection implements Protocol.Server {
             return true;
         }
         ByteBuffer message = read(protocol::nextMessage, ofServer);
+        if (message == null && mode == Mode.READS && ofServer.sizeBytes() > MOST_ROW_BYTES) {
+            refuse("a row", MOST_ROW_BYTES);
+        }
         if (message != null && message.hasRemaining() && (!isAnswerHidden || protocol.isUnasked(message))) {
             forClient.add(message);
             getsUnaskedMessages |= next == null && protocol.session().isLoggedIn();
@@ -221,6 +233,10 @@ final class SqlConnection implements Protocol.Server {
     }
 
     private boolean readClient() {
+        if (ofClient.sizeBytes() > MOST_REQUEST_BYTES) {
+            refuse("a request", MOST_REQUEST_BYTES);
+            return false;
+        }
         if (whenAnswered != null) {
             ByteBuffer part = read(protocol::nextPart, ofClient);
             if (part != null) {
@@ -242,6 +258,17 @@ final class SqlConnection implements Protocol.Server {
         return request != null;
     }
 
+    /** A driver reads the error only after it has sent its whole request, so the connection stays open for a moment. */
+    private void refuse(String what, int mostBytes) {
+        String error = "the link " + node.host.name() + " refuses " + what + " of more than " + (mostBytes >> 20)
+                + " MiB, which would fill the heap of the test (expected: smaller values, or a larger -Xmx)";
+        LOG.warn("{}", error);
+        forClient.add(protocol.fatalError(error));
+        flush();
+        mode = Mode.LOSES;
+        node.host.timers().schedule(LINGER, () -> advanceAfter(() -> close(error)));
+    }
+
     private <T> @Nullable T read(Function<WaitingBytes, @Nullable T> reader, WaitingBytes bytes) {
         try {
             return bytes.sizeBytes() == 0 ? null : reader.apply(bytes);
@@ -249,6 +276,7 @@ final class SqlConnection implements Protocol.Server {
             node.noteUnread(peer(), String.valueOf(unread.getMessage()));
             mode = Mode.PASSES_BYTES;
         } catch (IllegalArgumentException malformed) {
+            LOG.warn("the link {} ends a connection: {}", node.host.name(), malformed.getMessage());
             close(String.valueOf(malformed.getMessage()));
         } catch (BufferUnderflowException | IndexOutOfBoundsException truncated) {
             close("a message ends too early");

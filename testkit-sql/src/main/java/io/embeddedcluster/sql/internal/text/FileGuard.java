@@ -1,11 +1,13 @@
 package io.embeddedcluster.sql.internal.text;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.sql.internal.text.FileStatements.Offence;
+import io.embeddedcluster.sql.internal.text.Tokenizer.Token;
 import io.embeddedcluster.sql.internal.text.Words.Word;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,17 +22,19 @@ public final class FileGuard {
     /** The guard of scripts, which have PostgreSQL's default syntax. */
     public static final FileGuard OF_SCRIPTS = new FileGuard(new SqlScanner(false, false));
 
-    private static final String REASON =
-            ", because this PostgreSQL runs on your machine, and not in a container (expected: a relative path, or the data through the driver, as in COPY with STDIN or STDOUT)";
+    private static final String REASON = ", because this PostgreSQL runs on your machine, and not in a container";
 
     /** Each statement that {@link FileStatements} knows has one of these words, so most texts need no further look. */
     private static final Pattern SUSPECT =
             Pattern.compile("(?i)copy|system|tablespace|options|lo_..port|pg_(file|read|ls|stat_file)");
 
-    private static final Pattern FORMAT_SPECIFIER = Pattern.compile("%[\\d$*-]*[sIL]");
     private static final Set<String> END = Set.of(";");
 
-    /** SQL can stand in a string, inside of a body, inside of a string. */
+    /**
+     * The levels of SQL inside of strings, as in an {@code EXECUTE} inside of a {@code DO}, that the testkit's own PostgreSQL searches for
+     * paths and programs. It refuses deeper SQL that has a word such as {@code COPY}.
+     */
+    @Limit("SQL links")
     private static final int MOST_LEVELS = 8;
 
     private final SqlScanner dialect;
@@ -55,26 +59,47 @@ public final class FileGuard {
         }
         StringBuilder checked = new StringBuilder();
         int copiedCount = 0;
-        for (Words statement : Words.of(sql, dialect).split(END)) {
-            Optional<String> offence = offence(statement, 0);
+        Tokenizer tokenizer = new Tokenizer(sql, dialect);
+        for (Token first = tokenizer.next(); first != null; first = tokenizer.next()) {
+            String text = mayOffend(first, tokenizer) ? sql.substring(first.index(), tokenizer.index()) : "";
+            if (!SUSPECT.matcher(text).find()) {
+                continue;
+            }
+            Optional<Words> words = Words.of(text, dialect);
+            if (words.isEmpty()) {
+                return "DO " + failingBody(Offence.TOO_LONG);
+            }
+            Words statement = words.get().split(END).getFirst();
+            Optional<Offence> offence = offence(statement, 0);
             if (offence.isEmpty()) {
                 continue;
             }
-            Optional<Word> body = body(statement).filter(any -> statement.createsRoutine() && isPlPgSql(statement));
+            Optional<Word> body = body(statement).filter(_ -> statement.createsRoutine() && isPlPgSql(statement));
             if (body.isEmpty() || FileStatements.offence(statement).isPresent()) {
                 return "DO " + failingBody(offence.get());
             }
-            checked.append(sql, copiedCount, body.get().beginIndex())
+            checked.append(sql, copiedCount, first.index() + body.get().beginIndex())
                     .append(' ')
                     .append(failingBody(offence.get()));
-            copiedCount = body.get().endIndex();
+            copiedCount = first.index() + body.get().endIndex();
         }
-        return checked.append(sql, copiedCount, sql.length()).toString();
+        return copiedCount == 0
+                ? sql
+                : checked.append(sql, copiedCount, sql.length()).toString();
     }
 
-    private static String failingBody(String offence) {
-        return "$testkit$BEGIN RAISE insufficient_privilege USING MESSAGE = 'the testkit refuses " + offence + REASON
-                + "'; END$testkit$";
+    /** Reads to the end of a statement, and keeps no word, because a statement about rows can have millions of values. */
+    private static boolean mayOffend(Token first, Tokenizer tokenizer) {
+        boolean mayOffend = !FileStatements.OF_ROWS.contains(first.key());
+        for (Token token = first; token != null && !END.contains(token.key()); token = tokenizer.next()) {
+            mayOffend |= FileStatements.isFunction(token.name().toUpperCase(Locale.ROOT));
+        }
+        return mayOffend;
+    }
+
+    private static String failingBody(Offence offence) {
+        return "$testkit$BEGIN RAISE insufficient_privilege USING MESSAGE = 'the testkit refuses " + offence.what()
+                + REASON + " (expected: " + offence.expected() + ")'; END$testkit$";
     }
 
     private static boolean isPlPgSql(Words statement) {
@@ -84,49 +109,36 @@ public final class FileGuard {
                 .anyMatch(name -> name.key().equals("PLPGSQL") || name.content().equalsIgnoreCase("plpgsql"));
     }
 
-    private Optional<String> offence(Words statement, int level) {
+    private Optional<Offence> offence(Words statement, int level) {
         return FileStatements.offence(statement)
                 .or(() -> body(statement).flatMap(body -> offenceInCode(body.content(), level + 1)));
     }
 
     /** {@return the string with the code of a DO, a function or a procedure} */
     private static Optional<Word> body(Words statement) {
+        boolean creates = statement.has("CREATE");
         return statement
                 .indexesOf(Words.STRING::equals)
                 .filter(index -> statement.key(index - 1).equals("DO")
                         || (statement.key(index - 3).equals("DO")
                                 && statement.key(index - 2).equals("LANGUAGE"))
-                        || (statement.key(index - 1).equals("AS") && statement.has("CREATE")))
+                        || (statement.key(index - 1).equals("AS") && creates))
                 .mapToObj(statement::at)
                 .findFirst();
     }
 
-    private Optional<String> offenceInCode(String code, int level) {
-        if (level > MOST_LEVELS) {
+    private Optional<Offence> offenceInCode(String code, int level) {
+        if (!SUSPECT.matcher(code).find()) {
             return Optional.empty();
         }
-        Words words = Words.of(code, dialect);
-        List<Words> pieces = words.has("EXECUTE") ? words.split(FileStatements.BEFORE_STATEMENT) : List.of();
+        Optional<Words> words = level > MOST_LEVELS ? Optional.empty() : Words.of(code, dialect);
+        if (words.isEmpty()) {
+            return Optional.of(Offence.TOO_LONG);
+        }
         return Stream.concat(
-                        words.split(END).stream().map(statement -> offence(statement, level)),
-                        pieces.stream().map(piece -> offenceInCode(dynamicSql(piece), level + 1)))
+                        words.get().split(END).stream().map(statement -> offence(statement, level)),
+                        DynamicSql.of(words.get()).map(text -> offenceInCode(text, level + 1)))
                 .flatMap(Optional::stream)
                 .findFirst();
-    }
-
-    /** {@return the strings of an EXECUTE or an assignment as one text, with a sign for each value between them} */
-    private static String dynamicSql(Words statement) {
-        if (!statement.has("EXECUTE") && statement.key(0).matches("RAISE|INSERT|UPDATE|DELETE|PERFORM|RETURN")) {
-            return "";
-        }
-        String joined = statement
-                .indexesOf(Words.STRING::equals)
-                .mapToObj(index -> statement.at(index).content()
-                        + (statement.key(index + 1).equals("|")
-                                        && statement.at(index + 3).isString()
-                                ? ""
-                                : FileStatements.UNKNOWN))
-                .collect(Collectors.joining());
-        return FORMAT_SPECIFIER.matcher(joined).replaceAll(FileStatements.UNKNOWN);
     }
 }

@@ -23,6 +23,9 @@ final class FileStatements {
     /** In PL/pgSQL, a statement can follow these words. */
     static final Set<String> BEFORE_STATEMENT = Set.of(";", "BEGIN", "THEN", "ELSE", "LOOP");
 
+    /** A statement that begins with one of these words can reach a file only through a function. */
+    static final Set<String> OF_ROWS = Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "SELECT", "WITH", "VALUES");
+
     /** The functions that change files, with the indexes of their paths among their arguments. */
     private static final Map<String, List<Integer>> WRITERS = Map.of(
             "LO_EXPORT", List.of(1),
@@ -35,10 +38,30 @@ final class FileStatements {
 
     private static final String OUTSIDE = " with a path that can lie outside of the folder of the server";
 
+    private static final String DRIVER = "the data through the driver, as in COPY with STDIN or STDOUT";
+    private static final String RELATIVE = "a relative path, or " + DRIVER;
+
+    /**
+     * A part of a statement that the guard refuses.
+     *
+     * @param expected a way that PostgreSQL accepts. It refuses a relative path for COPY TO, and for a tablespace
+     */
+    record Offence(String what, String expected) {
+
+        static final Offence TOO_LONG = new Offence(
+                "a statement that is too long or too deep for its search for paths and programs",
+                "several smaller statements");
+    }
+
     private FileStatements() {}
 
-    /** {@return the words for the part of a statement that leaves the folder of the server; empty if it has no such part} */
-    static Optional<String> offence(Words statement) {
+    /** {@return whether a function reads or changes files} */
+    static boolean isFunction(String key) {
+        return READERS.contains(key) || WRITERS.containsKey(key);
+    }
+
+    /** {@return the part of a statement that leaves the folder of the server; empty if it has no such part} */
+    static Optional<Offence> offence(Words statement) {
         // These statements only name a function.
         if (statement.key(0).matches("GRANT|REVOKE|COMMENT|DROP")) {
             return Optional.empty();
@@ -49,7 +72,7 @@ final class FileStatements {
                 .findFirst();
     }
 
-    private static Optional<String> offenceAt(Words words, int index) {
+    private static Optional<Offence> offenceAt(Words words, int index) {
         String key = words.key(index);
         String before = words.key(index - 1);
         Word next = words.at(index + 1);
@@ -58,31 +81,37 @@ final class FileStatements {
             case "SYSTEM" ->
                 before.equals("ALTER") && next.key().equals("SET") ? ofSetting(words, index + 2) : Optional.empty();
             case "LOCATION" ->
-                Optional.of("CREATE TABLESPACE" + OUTSIDE)
+                Optional.of(new Offence("CREATE TABLESPACE" + OUTSIDE, "the default tablespace"))
                         .filter(any -> words.key(1).equals("TABLESPACE") && isOutside(next));
             case "FILENAME" ->
-                Optional.of("a foreign table" + OUTSIDE).filter(any -> isOutside(next) && hasForeignOptions(words));
+                Optional.of(new Offence("a foreign table" + OUTSIDE, RELATIVE))
+                        .filter(any -> isOutside(next) && hasForeignOptions(words));
             case "PROGRAM" ->
-                Optional.of("a foreign table with a program").filter(any -> isValue(next) && hasForeignOptions(words));
+                Optional.of(new Offence("a foreign table with a program", DRIVER))
+                        .filter(any -> isValue(next) && hasForeignOptions(words));
             default ->
                 next.key().equals("(") && !before.equals("FUNCTION") && callLeavesFolder(key, words, index + 2)
-                        ? Optional.of(key.toLowerCase(Locale.ROOT) + OUTSIDE)
+                        ? Optional.of(new Offence(
+                                key.toLowerCase(Locale.ROOT) + OUTSIDE,
+                                "a relative path in a string, or the data through the driver"))
                         : Optional.empty();
         };
     }
 
-    private static Optional<String> ofCopy(Words words, int index) {
+    private static Optional<Offence> ofCopy(Words words, int index) {
         int direction = words.find(index + 1, Set.of("TO", "FROM"));
         Word target = words.at(direction + 1);
         if (direction == index + 1 || words.key(direction).equals(")")) {
             return Optional.empty();
         } else if (target.key().equals("PROGRAM") && isValue(words.at(direction + 2))) {
-            return Optional.of("COPY with a program");
+            return Optional.of(new Offence("COPY with a program", DRIVER));
         }
-        return Optional.of("COPY" + OUTSIDE).filter(any -> isOutside(target));
+        String expected =
+                words.key(direction).equals("TO") ? "COPY TO STDOUT, with the data through the driver" : RELATIVE;
+        return isOutside(target) ? Optional.of(new Offence("COPY" + OUTSIDE, expected)) : Optional.empty();
     }
 
-    private static Optional<String> ofSetting(Words words, int index) {
+    private static Optional<Offence> ofSetting(Words words, int index) {
         int sign = words.find(index, Set.of("=", "TO"));
         String name = words.part(index, sign).all().stream()
                 .map(word -> word.key().toLowerCase(Locale.ROOT))
@@ -91,7 +120,7 @@ final class FileStatements {
                 .filter(value -> !value.key().equals("DEFAULT"))
                 .filter(value -> ServerFolder.isLeftBy(name, value.isString() ? value.content() : value.key()))
                 .findFirst()
-                .map(any -> "ALTER SYSTEM with a program, or" + OUTSIDE);
+                .map(_ -> new Offence("ALTER SYSTEM with a program, or" + OUTSIDE, "no program, and a relative path"));
     }
 
     private static boolean hasForeignOptions(Words words) {

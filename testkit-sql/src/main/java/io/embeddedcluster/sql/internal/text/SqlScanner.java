@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.text;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.sql.internal.text.Tokenizer.Token;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,11 @@ import java.util.List;
 /** Cuts a text into statements. It is no parser, so it takes any syntax of the server, and never fails. */
 public record SqlScanner(boolean isMySql, boolean hasBackslashEscapes) {
 
-    /** A longer statement is a list of values, whose verb and table come first. */
+    /**
+     * The words and signs of one statement in which the link looks for the verb, the table and the locks. The server still gets the whole
+     * statement.
+     */
+    @Limit("SQL links")
     private static final int MOST_TOKENS = 20_000;
 
     /** {@return the statements in the remaining bytes, with their indexes in the buffer} */

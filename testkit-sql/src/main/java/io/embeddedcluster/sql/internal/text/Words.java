@@ -1,9 +1,13 @@
 package io.embeddedcluster.sql.internal.text;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.sql.internal.text.Tokenizer.Token;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -14,32 +18,57 @@ record Words(List<Word> all) {
     /** The key of each string. */
     static final String STRING = "'";
 
-    private static final Word NONE = new Word("", "", 0, 0);
+    /**
+     * The words and signs of one statement that the testkit's own PostgreSQL searches for paths and programs. It refuses a longer statement
+     * that has a word such as {@code COPY} or {@code OPTIONS}. A statement that only reads or writes rows has no such limit.
+     */
+    @Limit("SQL links")
+    private static final int MOST_WORDS = 500_000;
+
+    private static final Word NONE = new Word("", "", 0, 0, 0);
 
     /**
      * One word, sign or string.
      *
      * @param key a word or a quoted name in capitals, a sign, or {@link #STRING}
      * @param content of a string; otherwise empty
+     * @param innerCount of an opening parenthesis, the number of the further words up to its closing parenthesis; otherwise 0
      */
-    record Word(String key, String content, int beginIndex, int endIndex) {
+    record Word(String key, String content, int beginIndex, int endIndex, int innerCount) {
         boolean isString() {
             return key.equals(STRING);
         }
     }
 
-    static Words of(String sql, SqlScanner dialect) {
+    /** {@return the words of a text; empty if it has too many} */
+    static Optional<Words> of(String sql, SqlScanner dialect) {
         Tokenizer tokenizer = new Tokenizer(sql, dialect);
         List<Word> all = new ArrayList<>();
+        Deque<Integer> opened = new ArrayDeque<>();
         for (Token token = tokenizer.next(); token != null; token = tokenizer.next()) {
+            if (all.size() == MOST_WORDS) {
+                return Optional.empty();
+            }
             String written = sql.substring(token.index(), tokenizer.index());
             boolean isString =
                     token.key().isEmpty() && token.name().isEmpty() && written.matches("(?s)['Ee].*|\\$\\D.*");
             String key = token.key().isEmpty() ? token.name().toUpperCase(Locale.ROOT) : token.key();
+            if (token.key().equals("(")) {
+                opened.push(all.size());
+            } else if (token.key().equals(")") && !opened.isEmpty()) {
+                int index = opened.pop();
+                Word open = all.get(index);
+                all.set(index, new Word(open.key(), "", open.beginIndex(), open.endIndex(), all.size() - index));
+            }
+            // Until its closing parenthesis comes, an opening parenthesis contains the rest of the text.
             all.add(new Word(
-                    isString ? STRING : key, isString ? content(written) : "", token.index(), tokenizer.index()));
+                    isString ? STRING : key,
+                    isString ? content(written) : "",
+                    token.index(),
+                    tokenizer.index(),
+                    token.key().equals("(") ? MOST_WORDS : 0));
         }
-        return new Words(all);
+        return Optional.of(new Words(all));
     }
 
     /** A string can lack its end, if it is a piece of a statement that a function puts together. */
@@ -82,13 +111,10 @@ record Words(List<Word> all) {
 
     /** {@return the index of the next of some keys outside of further parentheses; else the index of the closing parenthesis, or the size} */
     int find(int beginIndex, Set<String> keys) {
-        int depth = 0;
-        for (int index = beginIndex; index < all.size(); index++) {
-            String key = key(index);
-            if (depth == 0 && (keys.contains(key) || key.equals(")"))) {
+        for (int index = beginIndex; index < all.size(); index += 1 + at(index).innerCount()) {
+            if (keys.contains(key(index)) || key(index).equals(")")) {
                 return index;
             }
-            depth += key.equals("(") ? 1 : key.equals(")") ? -1 : 0;
         }
         return all.size();
     }

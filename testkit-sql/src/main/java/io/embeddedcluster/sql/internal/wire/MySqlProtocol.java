@@ -39,6 +39,8 @@ public final class MySqlProtocol implements Protocol {
     private static final int RESET_CONNECTION = 0x1F;
     private static final int BULK_EXECUTE = 0xFA;
 
+    private static final int PACKET_TOO_LARGE = 1153;
+
     /** The link keeps and changes no longer text. */
     private static final int MOST_KEPT_BYTES = 1 << 16;
 
@@ -230,6 +232,11 @@ public final class MySqlProtocol implements Protocol {
                 request.statements().size() == 1 && (statement.verb() == Verb.INSERT || statement.waitsForRows());
             case SERIALIZATION_FAILURE -> false;
         };
+    }
+
+    @Override
+    public ByteBuffer fatalError(String error) {
+        return MySqlPackets.error(1, PACKET_TOO_LARGE, "08S01", error);
     }
 
     /** The server gets the victim of a deadlock too, because a client sends the types of its parameters only once. */

@@ -43,7 +43,10 @@ final class PostgresMessages {
     }
 
     static String text(ByteBuffer body) {
-        return StandardCharsets.ISO_8859_1.decode(field(body)).toString();
+        ByteBuffer field = field(body);
+        byte[] bytes = new byte[field.remaining()];
+        field.get(bytes);
+        return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     static ByteBuffer of(char type, String body) {

@@ -31,6 +31,7 @@ public final class PostgresProtocol implements Protocol {
     private static final int TLS_HANDSHAKE = 0x16;
     private static final String NO_CURSOR = "embedded_cluster_fault";
     private static final String INVALID_CURSOR = "34000";
+    private static final String LIMIT_EXCEEDED = "54000";
     private static final String SERIALIZABLE = "serializable";
     private static final String STANDBY = "in_hot_standby";
 
@@ -290,6 +291,11 @@ public final class PostgresProtocol implements Protocol {
                 statement.verb() == Verb.COMMIT ? List.of(PostgresMessages.query("ROLLBACK")) : List.of(),
                 failingAt(request.bytes(), statement.beginIndex()),
                 true);
+    }
+
+    @Override
+    public ByteBuffer fatalError(String error) {
+        return PostgresMessages.error("FATAL", LIMIT_EXCEEDED, error);
     }
 
     private static ByteBuffer failingAt(ByteBuffer request, int statementIndex) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.wire;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import io.embeddedcluster.sql.internal.text.SqlStatement;
 import java.nio.ByteBuffer;
@@ -16,10 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Protocol {
 
-    /** The limit of one message. */
+    /**
+     * The size of one request, such as a statement with its values, and of one row of an answer. A request may also fill at most an eighth of
+     * the heap, and a row a quarter. Beyond the limit, the link ends the connection, and logs the reason.
+     */
+    @Limit("SQL links")
     int MOST_BYTES = 128 << 20;
 
-    /** The limit of the prepared statements of one connection. */
+    /** The prepared statements of one connection. Beyond the limit, the link ends the connection, and logs the reason. */
+    @Limit("SQL links")
     int MOST_PREPARED = 100_000;
 
     /**
@@ -105,6 +111,11 @@ public interface Protocol {
      */
     default Optional<ByteBuffer> questionOfFunction(String name) {
         return Optional.empty();
+    }
+
+    /** {@return a message that ends the session with this error; it has no bytes if the protocol has no such message} */
+    default ByteBuffer fatalError(String error) {
+        return ByteBuffer.allocate(0);
     }
 
     /** {@return the size of a message, if it is within the limits} */

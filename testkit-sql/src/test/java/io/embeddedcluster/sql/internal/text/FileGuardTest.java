@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No server gets these texts. */
@@ -36,6 +37,12 @@ class FileGuardTest {
                 "do $$ begin execute 'copy ' || name || ' to ''' || folder || '/out.csv'''; end $$",
                 "do $$ begin execute 'copy orders ' || 'to ' || quote_literal(path); end $$",
                 "do $$ declare job text := 'copy orders to ''/out.csv'''; begin execute job; end $$",
+                "do $$ begin part := 'copy orders to '; job := part || path; execute job; end $$",
+                "do $$ begin select 1, 'copy orders to ' || path into n, job; execute job; end $$",
+                "do $$ begin for job in select 'copy orders to ' || path loop execute job; end loop; end $$",
+                "do $$ begin job := 'copy orders to ' || path; execute 'select 1; ' || job; end $$",
+                "do $$ begin job := 'lo_export(1, ''/out'')'; execute 'select ' || job; end $$",
+                "insert into pictures values (1), (\"lo_import\"('/in'))",
                 "do $a$ begin execute $b$ do $c$ begin perform lo_export(1, '/out'); end $c$ $b$; end $a$",
                 "create function save() returns void language sql as $$ copy orders to '/out.csv' $$",
                 "create function save() returns int begin atomic select 1; select lo_export(1, '/out'); end"
@@ -63,12 +70,34 @@ class FileGuardTest {
                 "do $$ begin raise notice 'copy rows to %', a; execute 'copy orders to stdout'; end $$",
                 "do $$ begin note := 'copy rows to ' || a; end $$",
                 "do $$ begin execute 'vacuum'; insert into notes values ('copy rows to ' || a); end $$",
+                "do $$ declare note text := 'Copy rows from'; begin execute 'vacuum'; end $$",
+                "do $$ begin note := 'Copy rows from ' || name; execute 'truncate ' || name; end $$",
+                "do $$ begin note := 'Copy rows from ' || name; execute 'call log($1)' using note; end $$",
+                "do $$ begin note := 'Copy rows from ' || name; execute format('insert into log values (%L)', note); end $$",
+                "do $$ begin call log('Copy rows from ' || name); comment on table a is 'Copy rows from'; execute job; end $$",
                 "copy orders to",
                 "do $a$ copy '",
                 "select pg_read_file(,"
             })
     void otherStatementStays(String sql) {
         assertThat(guard.checked(sql)).isEqualTo(sql);
+    }
+
+    /** PostgreSQL refuses a relative path in these statements. */
+    @ParameterizedTest
+    @CsvSource({"copy orders to '/out.csv', COPY TO STDOUT", "create tablespace a location '/a', default tablespace"})
+    void adviceWorksInPostgres(String sql, String advice) {
+        assertThat(guard.checked(sql)).contains(advice).doesNotContain("relative");
+    }
+
+    @Test
+    void sqlInTooManyStringsIsRefused() {
+        String sql = "copy orders to stdout";
+        for (int level = 0; level < 9; level++) {
+            sql = "do $a" + level + "$ " + sql + " $a" + level + "$";
+        }
+
+        assertThat(guard.checked(sql)).contains("too deep");
     }
 
     @Test
