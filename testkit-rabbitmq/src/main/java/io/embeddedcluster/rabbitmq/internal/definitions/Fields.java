@@ -87,7 +87,9 @@ public record Fields(JsonObject json) {
             case BEGIN_ARRAY -> reader.beginArray();
             case END_OBJECT -> reader.endObject();
             case END_ARRAY -> reader.endArray();
-            case NAME -> reader.nextName();
+            case NAME -> {
+                var _ = reader.nextName();
+            }
             default -> reader.skipValue();
         }
         return switch (token) {
