@@ -82,10 +82,10 @@ class FullHeapTest {
 
         @ParameterizedTest
         @CsvSource({
-            "SET key:# VALUE, 500000, KEYS *",
+            "SET key:# VALUE, 450000, KEYS *",
             "RPUSH k VALUE, 500000, LRANGE k 0 -1",
             "HSET k # VALUE, 300000, HGETALL k",
-            "XADD k * f #, 200000, XRANGE k - +"
+            "XADD k * f VALUE, 150000, XRANGE k - +"
         })
         void fullServerRefusesWritesAndKeepsItsData(String write, int leastCount, String read) {
             try (RedisCluster redis = single().start()) {
@@ -195,7 +195,8 @@ class FullHeapTest {
                     "local t = {} for i = 1, 300 do t[i] = ARGV[1] end return redis.call('rpush', 'k', unpack(t))",
                     "local t = {} for i = 1, 3000000 do t[i] = i end return t",
                     "local t = {} t[1] = t t[2] = t return t",
-                    "local t = {1} for i = 1, 60 do t = {t, t} end return cjson.encode(t)",
+                    "local t = {ARGV[1]} for i = 1, 12 do t = {t, t} end for i = 1, 3e7 do end return t",
+                    "local t = {true} for i = 1, 60 do t = {t, t} end return cjson.encode(t)",
                     "local t = {ARGV[1]} for i = 1, 15 do t = {t, t} end return cmsgpack.pack(t)",
                     "return cjson.decode('[' .. string.rep('1,', 5000000) .. '1]')"
                 })

@@ -27,7 +27,7 @@ final class HeapGuard {
      * Clients can still read and delete keys.
      */
     @Limit("Redis")
-    private static final int DATA_PERCENT = 50;
+    private static final int DATA_PERCENT = 45;
 
     private static final long MOST_DATA_BYTES = Runtime.getRuntime().maxMemory() / 100 * DATA_PERCENT;
 
@@ -48,7 +48,9 @@ final class HeapGuard {
 
     private long clientBytes;
     private boolean hasRefused;
-    private boolean isOver;
+
+    /** A long script can still run on another thread when the run ends. */
+    private volatile boolean isOver;
 
     /** The bytes of the replies so far, while a transaction runs. */
     private long transactionReplyBytes;

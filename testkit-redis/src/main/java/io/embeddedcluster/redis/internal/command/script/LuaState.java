@@ -266,13 +266,22 @@ final class LuaState implements AutoCloseable {
     /** Pushes a string. The JVM gives text to Lua in a form of UTF-8, in which a byte above 127 and a zero have two bytes. */
     private void pushBytes(Bytes text) {
         String latin = Values.latin(text);
-        if (latin.chars().allMatch(character -> character > 0 && character < 128)) {
+        if (isPlain(text)) {
             lua.push(latin);
         } else {
             lua.refGet(toBytes);
             lua.push(latin);
             call(1, 1);
         }
+    }
+
+    private static boolean isPlain(Bytes text) {
+        for (byte each : text.array()) {
+            if (each <= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Bytes bytes(int index) {

@@ -58,7 +58,7 @@ final class LuaValues {
 
     private static Reply reply(Object value, int version, int level, HeapMeter meter) {
         // A table can contain the same table many times, so a small value can make a huge reply.
-        meter.add(ELEMENT_HEAP_BYTES);
+        meter.add(value instanceof Bytes text ? Math.max(ELEMENT_HEAP_BYTES, text.length()) : ELEMENT_HEAP_BYTES);
         if (level > MOST_LEVELS) {
             return Reply.error("ERR reached lua stack limit");
         }

@@ -6,7 +6,6 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,13 +21,15 @@ final class ReplyValues {
     }
 
     /** {@return the value for a script} */
+    @SuppressWarnings("ByteBufferBackingArray") // the reply begins the array, and the reader stops at its end
     static Object of(Reply reply, int version) {
+        if (reply instanceof Reply.Many many) {
+            // The refusal comes before the copies.
+            LuaTable.meter().add((long) many.elements().size() * LuaTable.ENTRY_HEAP_BYTES);
+        }
         ReplyWriter writer = new ReplyWriter(version);
         writer.write(reply);
-        ByteBuffer written = writer.toBuffer();
-        byte[] content = new byte[written.remaining()];
-        written.get(content);
-        return new ReplyValues(Bytes.wrap(content)).next();
+        return new ReplyValues(Bytes.wrap(writer.toBuffer().array())).next();
     }
 
     private Object next() {
