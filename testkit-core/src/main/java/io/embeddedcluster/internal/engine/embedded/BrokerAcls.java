@@ -43,7 +43,7 @@ final class BrokerAcls implements UserAcls {
 
     void add(List<Acl> acls) {
         change("create ACLs", (store, done) -> store.add(acls, done));
-        awaitBrokers("has the new ACLs", known -> known.containsAll(acls));
+        awaitBrokers("has the new ACLs", known -> AclStore.missing(known, acls).isEmpty());
     }
 
     @Override

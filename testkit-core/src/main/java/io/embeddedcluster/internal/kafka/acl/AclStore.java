@@ -6,12 +6,15 @@ import io.embeddedcluster.internal.kafka.model.ErrorCode;
 import io.embeddedcluster.internal.kafka.znode.WatchedZnode;
 import io.embeddedcluster.internal.kafka.znode.ZnodePaths;
 import io.embeddedcluster.internal.kafka.znode.ZnodeStore;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * The ACLs of the cluster as one broker knows them. They are in one znode.
@@ -56,16 +59,32 @@ public final class AclStore {
      * @param callback gets the result once. After a success, this broker obeys the ACLs
      */
     public void add(List<Acl> added, Consumer<ApiError> callback) {
-        znode.change(
-                before -> Stream.concat(before.stream(), added.stream())
-                        .distinct()
-                        .toList(),
-                (result, before) -> {
-                    if (result.error() == ErrorCode.NONE) {
-                        record("acl-created", all().subList(before.size(), all().size()));
-                    }
-                    callback.accept(result);
-                });
+        znode.change(before -> with(before, added), (result, before) -> {
+            if (result.error() == ErrorCode.NONE) {
+                record("acl-created", all().subList(before.size(), all().size()));
+            }
+            callback.accept(result);
+        });
+    }
+
+    private static List<Acl> with(List<Acl> known, List<Acl> added) {
+        List<Acl> all = new ArrayList<>(known);
+        all.addAll(missing(known, added));
+        return all;
+    }
+
+    /** {@return the wanted ACLs that are not known, in their order} */
+    public static Set<Acl> missing(List<Acl> known, List<Acl> wanted) {
+        Set<Acl> missing = new LinkedHashSet<>(wanted);
+        // Names are quicker to compare than whole ACLs.
+        Set<String> names =
+                wanted.stream().map(acl -> acl.pattern().name()).collect(Collectors.toCollection(LinkedHashSet::new));
+        for (Acl acl : known) {
+            if (names.contains(acl.pattern().name())) {
+                missing.remove(acl);
+            }
+        }
+        return missing;
     }
 
     /**

@@ -21,7 +21,7 @@ public record DynamicConfigs(
 
     public DynamicConfigs {
         brokers = Collections.unmodifiableSortedMap(new TreeMap<>(brokers));
-        groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
+        groups = SharedMap.copyOf(groups);
         clientMetrics = Collections.unmodifiableSortedMap(new TreeMap<>(clientMetrics));
     }
 

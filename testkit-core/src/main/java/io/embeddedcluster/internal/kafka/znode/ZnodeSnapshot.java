@@ -35,7 +35,7 @@ final class ZnodeSnapshot {
     private final SortedMap<String, TopicZnodes> topics = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, String>> topicConfigs = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, String>> brokerConfigs = new TreeMap<>();
-    private final SortedMap<String, SortedMap<String, String>> groupConfigs = new TreeMap<>();
+    private SharedMap<String, SortedMap<String, String>> groupConfigs = SharedMap.empty();
     private final SortedMap<String, SortedMap<String, String>> clientMetricsConfigs = new TreeMap<>();
     private final SortedSet<String> topicsToDelete = new TreeSet<>();
     private final SortedSet<Integer> unregistered = new TreeSet<>();
@@ -86,7 +86,10 @@ final class ZnodeSnapshot {
             }
             case TOPIC_CONFIG -> keep(name, known.topicConfigs, topicConfigs);
             case BROKER_CONFIG -> keep(name, known.brokerConfigs, brokerConfigs);
-            case GROUP_CONFIG -> keep(name, known.groupConfigs, groupConfigs);
+            case GROUP_CONFIG -> {
+                SortedMap<String, String> config = known.groupConfigs.get(name);
+                groupConfigs = config == null ? groupConfigs : groupConfigs.with(name, config);
+            }
             case CLIENT_METRICS_CONFIG -> keep(name, known.clientMetricsConfigs, clientMetricsConfigs);
             case TOPIC_TO_DELETE, UNREGISTERED_BROKER -> {
                 // A mark has no content.
@@ -188,7 +191,10 @@ final class ZnodeSnapshot {
                 changedTopics.add(parsed.name());
             }
             case BROKER_CONFIG -> putConfig(brokerConfigs, parsed, znode);
-            case GROUP_CONFIG -> putConfig(groupConfigs, parsed, znode);
+            case GROUP_CONFIG ->
+                groupConfigs = znode == null
+                        ? groupConfigs.without(parsed.name())
+                        : groupConfigs.with(parsed.name(), ZnodeJson.config(parsed.name(), znode));
             case CLIENT_METRICS_CONFIG -> putConfig(clientMetricsConfigs, parsed, znode);
             case UNREGISTERED_BROKER -> {
                 if (znode == null) {
