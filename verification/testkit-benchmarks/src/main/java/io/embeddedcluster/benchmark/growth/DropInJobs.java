@@ -26,6 +26,7 @@ final class DropInJobs {
                         .close());
         GenericContainer<?> redis = run.own(start(new GenericContainer<>("redis:7.4").withExposedPorts(6379)));
         run.each("`redis-cli set` for each", i -> exec(redis, "redis-cli", "set", "key" + i, "coat"));
+        redis.stop();
         String queues =
                 run.joined("{'name': 'q%d', 'vhost': '/', 'durable': true, 'auto_delete': false, 'arguments': {}}");
         String definitions = "{'vhosts': [{'name': '/'}], 'queues': [" + queues + "]}";
@@ -40,6 +41,7 @@ final class DropInJobs {
                                 "/etc/rabbitmq/rabbitmq.conf")));
         run.read("`rabbitmqctl list_queues`", () -> exec(rabbit, "rabbitmqctl", "list_queues"));
         run.each("`rabbitmqctl add_vhost` for each", i -> exec(rabbit, "rabbitmqctl", "add_vhost", "shop" + i));
+        rabbit.stop();
         GenericContainer<?> kafka = run.own(start(new KafkaContainer("apache/kafka:3.9.1")));
         Cluster cluster = DropIn.clusterOf(kafka);
         run.each(

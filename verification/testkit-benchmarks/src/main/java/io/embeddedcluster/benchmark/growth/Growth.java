@@ -41,7 +41,7 @@ public final class Growth {
     private static void measure(Scenario scenario) throws Exception {
         Map<String, Long> smallNanos = new LinkedHashMap<>();
         Map<String, Long> largeNanos = new LinkedHashMap<>();
-        for (int factor : new int[] {1, FACTOR, 1, FACTOR}) {
+        for (int factor : new int[] {1, FACTOR, 1, FACTOR, 1}) {
             try (Run run = new Run(factor * scenario.smallCount, factor == 1 ? smallNanos : largeNanos)) {
                 scenario.jobs.measure(run);
             }

@@ -37,14 +37,18 @@ final class ProgramJobs {
         ProgramJobs program = new ProgramJobs(run, "start --history kafka --brokers 1 --quorum 1 --topic orders");
         run.each("`produce` each", i -> program.ask("produce orders order-" + i));
         run.each("`effect` 100 times for each", i -> {
-            for (int part = 0; part < 100; part++) {
-                program.ask("effect shipments order-" + (100 * i + part));
+            for (int part = 0; part < 50; part++) {
+                program.ask("effect shipments " + i + "-" + part, "effect invoices " + i + "-" + part);
             }
         });
         run.once(
                 "`records`, `check-effects`, `check`, `findings` and `journal`",
                 () -> program.ask(
-                        "records orders", "check-effects shipments once orders", "check", "findings", "journal"));
+                        "records orders",
+                        "check-effects invoices once effects=shipments",
+                        "check",
+                        "findings",
+                        "journal"));
     }
 
     private void ask(String... lines) throws IOException {
