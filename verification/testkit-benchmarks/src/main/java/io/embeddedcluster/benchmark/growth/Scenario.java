@@ -19,7 +19,7 @@ public enum Scenario {
     REGISTRY_SUBJECTS(40, "schemas", run -> RegistryJobs.subjects(run)),
     REGISTRY_FIELDS(200, "fields", run -> RegistryJobs.fields(run)),
     REGISTRY_DEFINITIONS(4, "definitions", run -> RegistryJobs.definitions(run)),
-    REDIS_KEYS(2_000, "keys", run -> RedisJobs.keys(run)),
+    REDIS_KEYS(1_000, "keys", run -> RedisJobs.keys(run)),
     REDIS_ELEMENTS(1_500, "elements", run -> RedisJobs.elements(run)),
     RABBITMQ_MESSAGES(1_000, "messages", run -> RabbitJobs.messages(run)),
     RABBITMQ_QUEUES(50, "queues", run -> RabbitJobs.queues(run)),
