@@ -5,6 +5,7 @@ import io.embeddedcluster.internal.kafka.metadata.DynamicConfigs;
 import io.embeddedcluster.internal.kafka.metadata.EligibleLeaders;
 import io.embeddedcluster.internal.kafka.metadata.MetadataImage;
 import io.embeddedcluster.internal.kafka.metadata.PartitionImage;
+import io.embeddedcluster.internal.kafka.metadata.SharedMap;
 import io.embeddedcluster.internal.kafka.metadata.TopicDeletions;
 import io.embeddedcluster.internal.kafka.metadata.TopicImage;
 import io.embeddedcluster.internal.kafka.model.Uuid;
@@ -34,11 +35,17 @@ final class ZnodeSnapshot {
     private final SortedMap<String, TopicZnodes> topics = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, String>> topicConfigs = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, String>> brokerConfigs = new TreeMap<>();
-    private final SortedMap<String, SortedMap<String, String>> groupConfigs = new TreeMap<>();
+    private SharedMap<String, SortedMap<String, String>> groupConfigs = SharedMap.empty();
     private final SortedMap<String, SortedMap<String, String>> clientMetricsConfigs = new TreeMap<>();
     private final SortedSet<String> topicsToDelete = new TreeSet<>();
     private final SortedSet<Integer> unregistered = new TreeSet<>();
     private TopicDeletions topicDeletions = TopicDeletions.NONE;
+
+    /** The topics whose znodes have changed since the last image. */
+    private final SortedSet<String> changedTopics = new TreeSet<>();
+
+    private SharedMap<String, TopicImage> images = SharedMap.empty();
+    private SharedMap<Uuid, String> namesById = SharedMap.empty();
 
     /** Returns whether the image depends on this znode. */
     static boolean isRelevant(String path) {
@@ -79,7 +86,10 @@ final class ZnodeSnapshot {
             }
             case TOPIC_CONFIG -> keep(name, known.topicConfigs, topicConfigs);
             case BROKER_CONFIG -> keep(name, known.brokerConfigs, brokerConfigs);
-            case GROUP_CONFIG -> keep(name, known.groupConfigs, groupConfigs);
+            case GROUP_CONFIG -> {
+                SortedMap<String, String> config = known.groupConfigs.get(name);
+                groupConfigs = config == null ? groupConfigs : groupConfigs.with(name, config);
+            }
             case CLIENT_METRICS_CONFIG -> keep(name, known.clientMetricsConfigs, clientMetricsConfigs);
             case TOPIC_TO_DELETE, UNREGISTERED_BROKER -> {
                 // A mark has no content.
@@ -112,14 +122,10 @@ final class ZnodeSnapshot {
 
     /** Returns the metadata image. A partition's leader epoch is never lower than in the image before. */
     MetadataImage toImage(MetadataImage before) {
-        SortedMap<String, TopicImage> images = new TreeMap<>();
-        topics.forEach((name, znodes) -> {
-            TopicImage image = znodes.toImage(name, topicConfigs.getOrDefault(name, new TreeMap<>()), before);
-            if (image != null) {
-                images.put(name, image);
-            }
-        });
-        return MetadataImage.of(
+        changedTopics.forEach(this::removeImage); // first, because an id can move to another name
+        changedTopics.forEach(name -> addImage(name, before));
+        changedTopics.clear();
+        return new MetadataImage(
                 clusterId,
                 controllerId,
                 controllerEpoch,
@@ -127,7 +133,28 @@ final class ZnodeSnapshot {
                 images,
                 new DynamicConfigs(brokerConfigs, groupConfigs, clientMetricsConfigs),
                 topicsToDelete,
-                topicDeletions);
+                topicDeletions,
+                namesById);
+    }
+
+    private void removeImage(String name) {
+        TopicImage image = images.get(name);
+        if (image != null) {
+            images = images.without(name);
+            namesById = namesById.without(image.topicId());
+        }
+    }
+
+    private void addImage(String name, MetadataImage before) {
+        TopicZnodes znodes = topics.get(name);
+        TopicImage image =
+                znodes == null ? null : znodes.toImage(name, topicConfigs.getOrDefault(name, new TreeMap<>()), before);
+        if (image != null) {
+            images = images.with(name, image);
+            if (!image.topicId().equals(Uuid.ZERO)) {
+                namesById = namesById.with(image.topicId(), name);
+            }
+        }
     }
 
     private void put(ParsedPath parsed, @Nullable StoredZnode znode) {
@@ -147,6 +174,7 @@ final class ZnodeSnapshot {
             case TOPIC -> {
                 if (znode == null) {
                     topics.remove(parsed.name());
+                    changedTopics.add(parsed.name());
                 } else {
                     topic(parsed.name()).assign(ZnodeJson.topic(parsed.name(), znode));
                 }
@@ -160,12 +188,13 @@ final class ZnodeSnapshot {
             }
             case TOPIC_CONFIG -> {
                 putConfig(topicConfigs, parsed, znode);
-                if (topics.containsKey(parsed.name())) {
-                    topic(parsed.name()).invalidate();
-                }
+                changedTopics.add(parsed.name());
             }
             case BROKER_CONFIG -> putConfig(brokerConfigs, parsed, znode);
-            case GROUP_CONFIG -> putConfig(groupConfigs, parsed, znode);
+            case GROUP_CONFIG ->
+                groupConfigs = znode == null
+                        ? groupConfigs.without(parsed.name())
+                        : groupConfigs.with(parsed.name(), ZnodeJson.config(parsed.name(), znode));
             case CLIENT_METRICS_CONFIG -> putConfig(clientMetricsConfigs, parsed, znode);
             case UNREGISTERED_BROKER -> {
                 if (znode == null) {
@@ -184,7 +213,9 @@ final class ZnodeSnapshot {
         }
     }
 
+    /** {@return the znodes of a topic, for a change} */
     private TopicZnodes topic(String name) {
+        changedTopics.add(name);
         return topics.computeIfAbsent(name, _ -> new TopicZnodes());
     }
 
@@ -280,7 +311,7 @@ final class ZnodeSnapshot {
         }
     }
 
-    /** The znodes of one topic, with their image until one of them changes. */
+    /** The znodes of one topic. */
     private static final class TopicZnodes {
 
         private static final int MAX_LATEST_TEXTS = 16;
@@ -292,11 +323,8 @@ final class ZnodeSnapshot {
         /** The latest partition states by their text. Most partitions of a topic share a few texts. */
         private final Map<String, PartitionImage> latestTexts = new LinkedHashMap<>();
 
-        private @Nullable TopicImage image;
-
         void assign(ZnodeJson.Assignment newAssignment) {
             assignment = newAssignment;
-            image = null;
         }
 
         void put(int partition, StoredZnode znode) {
@@ -314,23 +342,17 @@ final class ZnodeSnapshot {
 
         void put(int partition, PartitionImage state) {
             states.put(partition, state);
-            image = null;
         }
 
         void remove(int partition) {
             states.remove(partition);
-            image = null;
-        }
-
-        void invalidate() {
-            image = null;
         }
 
         /** Returns the image of the topic, or null if its assignment was not read yet. */
         @Nullable
         TopicImage toImage(String name, SortedMap<String, String> config, MetadataImage before) {
-            if (image != null || assignment == null) {
-                return image;
+            if (assignment == null) {
+                return null;
             }
             Uuid topicId = assignment.topicId();
             Optional<TopicImage> previous =
@@ -344,8 +366,7 @@ final class ZnodeSnapshot {
                         .map(earlier -> newer(earlier, now))
                         .orElse(now));
             });
-            image = new TopicImage(name, topicId, config, partitions);
-            return image;
+            return new TopicImage(name, topicId, config, partitions);
         }
 
         /**

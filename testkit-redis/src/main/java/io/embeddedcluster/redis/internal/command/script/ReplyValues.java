@@ -3,9 +3,9 @@ package io.embeddedcluster.redis.internal.command.script;
 import static io.embeddedcluster.redis.internal.command.script.Nil.NIL;
 
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import io.embeddedcluster.redis.internal.wire.ReplyWriter;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,6 +13,7 @@ import java.util.List;
 final class ReplyValues {
 
     private final Bytes bytes;
+    private final HeapMeter meter = LuaTable.meter();
     private int position;
 
     private ReplyValues(Bytes bytes) {
@@ -20,16 +21,19 @@ final class ReplyValues {
     }
 
     /** {@return the value for a script} */
+    @SuppressWarnings("ByteBufferBackingArray") // the reply begins the array, and the reader stops at its end
     static Object of(Reply reply, int version) {
+        if (reply instanceof Reply.Many many) {
+            // The refusal comes before the copies.
+            LuaTable.meter().add((long) many.elements().size() * LuaTable.ENTRY_HEAP_BYTES);
+        }
         ReplyWriter writer = new ReplyWriter(version);
-        reply.writeTo(writer);
-        ByteBuffer written = writer.toBuffer();
-        byte[] content = new byte[written.remaining()];
-        written.get(content);
-        return new ReplyValues(Bytes.wrap(content)).next();
+        writer.write(reply);
+        return new ReplyValues(Bytes.wrap(writer.toBuffer().array())).next();
     }
 
     private Object next() {
+        meter.add(LuaTable.ENTRY_HEAP_BYTES);
         int type = bytes.at(position);
         int start = position + 1;
         while (bytes.at(position) != '\r') {
