@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public abstract class OperationRecording<T> implements AutoCloseable {
 
     /**
-     * The part of a history that stays in the heap. The rest lies in a temporary file. A check reads all of it, and gives {@code
-     * incomplete-history} beyond three quarters of the heap, so call {@code history().clear()} now and then in a long test.
+     * The part of a history that stays in the heap. The rest lies in a temporary file. A check reads all of it, and gives
+     * {@code incomplete-history} beyond three quarters of the heap, so call {@code history().clear()} now and then in a long test.
      */
     @Limit("Checks")
     private static final long MEMORY_BYTES = 32 << 20;

@@ -44,7 +44,10 @@ public enum FindingKind {
     TWO_OWNERS,
     /** A consumer has got records of an aborted or open transaction as valid; allowed with {@code isolation.level=read_uncommitted}. */
     ABORTED_READ,
-    /** A member of a group has got records that an earlier owner of the partition or of their lock had got; always allowed. */
+    /**
+     * A consumer has received records that its group had received before, because the partition or the lock of the records got a new owner;
+     * always allowed.
+     */
     REDELIVERED_RECORDS,
     /** A client has committed a lower offset than its group had; always allowed. */
     COMMIT_WENT_BACK,
