@@ -57,6 +57,14 @@ class InMemoryTest {
     }
 
     @Test
+    void tooDeepStatementGetsTheErrorOfH2() throws SQLException {
+        assertThatThrownBy(() -> statement.execute("select " + "(".repeat(100_000) + "1" + ")".repeat(100_000)))
+                .isInstanceOf(StackOverflowError.class);
+
+        assertThat(statement.executeUpdate(ORDER)).isOne();
+    }
+
+    @Test
     void statementsAndCommitsAreMoments(World world) throws SQLException {
         world.history().start();
         statement.executeQuery("select * from orders").close();

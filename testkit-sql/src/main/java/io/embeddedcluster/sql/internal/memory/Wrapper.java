@@ -40,6 +40,9 @@ abstract class Wrapper<T> implements InvocationHandler {
             if (e.getCause() instanceof SQLException known) {
                 throw known;
             }
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
             throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         }
     }
