@@ -30,14 +30,23 @@ class TooMuchDataTest {
     }
 
     @EmbeddedJms(broker = JmsBroker.ARTEMIS, queues = "orders")
-    static class ArtemisTestCase extends Flood {}
+    static class ArtemisTestCase extends Flood {
+
+        @Test
+        @Order(0)
+        void hugeBodyShowsAsANote(JmsCluster jms, ConnectionFactory factory) throws JMSException {
+            send(factory, "films", 1, 20_000_000);
+
+            assertThat(jms.messages("films")).singleElement().asString().contains("too large for the heap");
+        }
+    }
 
     @EmbeddedJms(broker = JmsBroker.CLASSIC, queues = "orders")
     static class ClassicTestCase extends Flood {}
 
     abstract static class Flood {
 
-        private static void send(ConnectionFactory factory, String queue, int count, int length) throws JMSException {
+        static void send(ConnectionFactory factory, String queue, int count, int length) throws JMSException {
             try (Connection connection = factory.createConnection()) {
                 Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
                 MessageProducer producer = session.createProducer(session.createQueue(queue));
