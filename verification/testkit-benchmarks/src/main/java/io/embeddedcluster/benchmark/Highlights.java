@@ -33,18 +33,20 @@ final class Highlights {
                     "a suite of ten classes with `@EmbeddedKafka`",
                     "ten test classes with @EmbeddedKafka",
                     Peer.SPRING),
+            new Choice(
+                    "Kafka: death of a leader to next acknowledgement",
+                    "kill to next acknowledged record, sent each 10 ms",
+                    Peer.KAFKA_SHORT),
+            Choice.of("Kafka", "rolling restart", Peer.PROCESSES),
+            Choice.of("Kafka", "5 GB produced", Peer.PROCESSES));
+
+    private static final List<Choice> FURTHER = List.of(
             new Choice("an exploration of a service, with all its faults", "all cases of a service", Peer.TESTKIT),
             new Choice(
                     "the same for a Spring test with a database",
                     "all cases of a Spring test with a database",
                     Peer.TESTKIT),
             Choice.of("Kafka", "JVM start to first consumed record", Peer.KAFKA),
-            new Choice(
-                    "Kafka: death of a leader to next acknowledgement",
-                    "kill to next acknowledged record, sent each 10 ms",
-                    Peer.KAFKA_SHORT));
-
-    private static final List<Choice> FURTHER = List.of(
             new Choice("Kafka: stop of the cluster", "close", Peer.PROCESSES),
             Choice.of("Kafka", "start, the second in a JVM", Peer.KAFKA),
             Choice.of("Kafka", "produced records of 100 B", Peer.KAFKA),

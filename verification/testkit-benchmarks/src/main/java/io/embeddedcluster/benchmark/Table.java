@@ -16,6 +16,7 @@ enum Table {
     DROPIN,
     FAILOVER,
     MAINTENANCE,
+    VOLUME,
     REDIS,
     RABBITMQ,
     GROWTH,
@@ -33,6 +34,9 @@ enum Table {
         }
         if (row == Row.MAINTENANCE) {
             return MAINTENANCE;
+        }
+        if (row == Row.VOLUME) {
+            return VOLUME;
         }
         if (row == Row.EXPLORED_RUN) {
             return EXPLORATION;

@@ -40,7 +40,7 @@ class ReadmeTest {
                 .containsPattern("Kafka: stop.*in processes")
                 .isSubstringOf(page);
         assertThat(Highlights.first(page))
-                .containsSubsequence("a suite", "an exploration", "a Spring test", "Kafka")
+                .containsSubsequence("a suite", "death of a leader", "rolling restart")
                 .isSubstringOf(Files.readString(Path.of("../../README.md")));
     }
 

@@ -6,9 +6,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/**
- * How much heap the brokers use for the records that they keep. The testkit keeps records in memory, and other brokers keep them on disk.
- */
+/** How much heap the brokers use for the records that they keep. */
 final class KeptHeap implements Measurement {
 
     private static final double BYTES_PER_MEBIBYTE = 1 << 20;

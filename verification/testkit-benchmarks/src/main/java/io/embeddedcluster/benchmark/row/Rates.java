@@ -29,7 +29,7 @@ final class Rates implements Measurement {
      * Sets the load.
      *
      * @param recordBytes the size of each value
-     * @param records the number of records in each round; the testkit keeps the records of one round in memory
+     * @param records the number of records in each round
      */
     Rates(int recordBytes, int records, Transport transport) {
         this.recordBytes = recordBytes;

@@ -20,6 +20,7 @@ public enum Row {
     START,
     FAILOVER,
     MAINTENANCE,
+    VOLUME,
     ENSEMBLE_FAILOVER,
     TOPIC_1,
     TOPIC_100,
@@ -72,6 +73,9 @@ public enum Row {
 
     /** {@return the options of the JVM that measures this row} */
     public List<String> jvmOptions() {
+        if (this == VOLUME) {
+            return List.of("-Xmx256m");
+        }
         // Three nodes keep their million messages in one heap, and each node may fill only a part of it.
         String heap = this == MILLION_CLASSIC || this == MILLION_QUORUM ? "-Xmx16g" : "-Xmx1g";
         return this == FIRST_RECORD_C1 ? List.of(heap, QUICK_COMPILER) : List.of(heap);
@@ -89,7 +93,7 @@ public enum Row {
             return this == FAILOVER;
         }
         if (peer == Peer.PROCESSES) {
-            return this == START || this == MAINTENANCE;
+            return this == START || this == MAINTENANCE || this == VOLUME;
         }
         if (peer == Peer.POSTGRES) {
             return this == SQL_ROUND_TRIP || this == SQL_RESTORE;
@@ -113,6 +117,7 @@ public enum Row {
             case IDLE, FOOTPRINT -> !peer.hasProcesses() && size.protocol() != Peer.Protocol.JMS;
             case PROGRAM,
                     MAINTENANCE,
+                    VOLUME,
                     HISTORY,
                     EXPLORED_RUN,
                     EXPLORE_SERVICE,
@@ -168,6 +173,7 @@ public enum Row {
                 || this == CLASS_PATH
                 || this == LOG_LINES
                 || this == KEPT_HEAP
+                || this == VOLUME
                 || this == ALLOCATION
                 || this == CLUSTERS;
     }
@@ -200,6 +206,7 @@ public enum Row {
             case PROGRAM -> new ProgramStart();
             case START -> new StartAndClose();
             case FAILOVER -> new Failover();
+            case VOLUME -> new Volume();
             case MAINTENANCE -> new Maintenance();
             case ENSEMBLE_FAILOVER -> new EnsembleFailover();
             case TOPIC_1 -> new TopicCreation(1);

@@ -4,10 +4,11 @@ import io.embeddedcluster.benchmark.peer.Peer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.UnifiedJedis;
 
-/** How long a client waits for a SET, and how many it can send without waiting for each reply. */
+/** How long a client waits for a SET, and how many SETs and GETs it can send without waiting for each reply. */
 final class SetRoundTrip implements Measurement {
 
     private static final int WARM_UP = 20_000;
@@ -35,21 +36,27 @@ final class SetRoundTrip implements Measurement {
                 }
             }
             figures.addPercentileMicros("SET", nanos);
-            long[] rates = new long[WARM + Figures.MEDIAN_ROUNDS];
-            Arrays.setAll(rates, round -> setsPerSecond(client));
-            String title = "SET in pipelines of " + PIPELINE;
-            figures.add(title, Unit.PER_SECOND, (double) rates[1]);
-            figures.addMedianRate(title + ", warm", rates, WARM);
+            addPipelined("SET", client, (pipeline, key) -> pipeline.set(key, VALUE), figures);
+            addPipelined("GET", client, AbstractPipeline::get, figures);
         }
     }
 
-    private static long setsPerSecond(UnifiedJedis client) {
+    private static void addPipelined(
+            String name, UnifiedJedis client, BiConsumer<AbstractPipeline, String> command, Figures figures) {
+        long[] rates = new long[WARM + Figures.MEDIAN_ROUNDS];
+        Arrays.setAll(rates, round -> perSecond(client, command));
+        String title = name + " in pipelines of " + PIPELINE;
+        figures.add(title, Unit.PER_SECOND, (double) rates[1]);
+        figures.addMedianRate(title + ", warm", rates, WARM);
+    }
+
+    private static long perSecond(UnifiedJedis client, BiConsumer<AbstractPipeline, String> command) {
         long begin = System.nanoTime();
         long count = 0;
         for (; count < PIPELINES && System.nanoTime() - begin < ROUND_LIMIT.toNanos(); count++) {
             try (AbstractPipeline pipeline = client.pipelined()) {
                 for (int key = 0; key < PIPELINE; key++) {
-                    pipeline.set("key:" + key, VALUE);
+                    command.accept(pipeline, "key:" + key);
                 }
             }
         }
