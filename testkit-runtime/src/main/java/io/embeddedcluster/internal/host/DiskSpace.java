@@ -73,14 +73,19 @@ public final class DiskSpace {
 
     /** {@return space in the heap without a limit, where disks share nothing} */
     public static DiskSpace unlimited() {
-        return new DiskSpace(
-                UNLIMITED,
-                reason -> {},
-                (parts, sizeBytes) -> {
-                    throw new IOException("the data of these disks stays in the heap");
-                },
-                0,
-                null);
+        return inHeap(null);
+    }
+
+    /** {@return space in the heap without a limit, where disks share equal data} It suits nodes that keep their data in the heap anyway. */
+    public static DiskSpace sharingInHeap() {
+        return inHeap(new SharedParts());
+    }
+
+    private static DiskSpace inHeap(@Nullable SharedParts parts) {
+        OffHeap nowhere = (moved, sizeBytes) -> {
+            throw new IOException("the data of these disks stays in the heap");
+        };
+        return new DiskSpace(UNLIMITED, reason -> {}, nowhere, Integer.MAX_VALUE, parts);
     }
 
     /** {@return space without a limit, where disks share equal data} */

@@ -15,7 +15,6 @@ import io.embeddedcluster.internal.host.DiskSpace;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.host.live.TlsPolicy;
 import io.embeddedcluster.internal.host.live.certificate.TrustStoreFile;
-import io.embeddedcluster.internal.host.live.spill.MappedFiles;
 import io.embeddedcluster.rabbitmq.internal.cluster.Alarm;
 import io.embeddedcluster.rabbitmq.internal.cluster.Ids;
 import io.embeddedcluster.rabbitmq.internal.cluster.RabbitConfig;
@@ -34,7 +33,7 @@ public abstract class RabbitEngine extends LiveEngine {
 
     private final LiveNodes live;
     private final ClusterPlan plan;
-    private final DiskPolicy disks = new DiskPolicy(DiskSpace.sharing(MappedFiles.OF_JVM), true);
+    private final DiskPolicy disks = new DiskPolicy(DiskSpace.sharingInHeap(), true);
     private final Optional<TrustStoreFile> trustStore;
     private final List<NodeControl> nodes = new CopyOnWriteArrayList<>();
 
