@@ -101,7 +101,7 @@ final class LimitsPage {
         return String.format(
                 Locale.ROOT,
                 "%,d %s",
-                value >> 10 * power,
+                value >> (10 * power),
                 List.of("bytes", "KiB", "MiB", "GiB").get(power));
     }
 

@@ -27,9 +27,9 @@ final class OrderDeserializer implements Deserializer<String> {
     static boolean isOutage(Throwable failure) {
         return switch (failure) {
             case null -> false;
-            case RetriableException _ -> true;
+            case RetriableException retriable -> true;
             case Refusal refusal -> refusal.status() == 408 || refusal.status() == 429 || refusal.status() >= 500;
-            case IOException _ -> true;
+            case IOException broken -> true;
             default -> isOutage(failure.getCause());
         };
     }

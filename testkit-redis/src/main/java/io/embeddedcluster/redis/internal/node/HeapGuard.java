@@ -12,6 +12,7 @@ import io.embeddedcluster.redis.internal.wire.HeapCost;
 import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
 /**
@@ -50,7 +51,7 @@ final class HeapGuard {
     private boolean hasRefused;
 
     /** A long script can still run on another thread when the run ends. */
-    private volatile boolean isOver;
+    private final AtomicBoolean isOver = new AtomicBoolean();
 
     /** The bytes of the replies so far, while a transaction runs. */
     private long transactionReplyBytes;
@@ -66,7 +67,9 @@ final class HeapGuard {
 
     /** Must be called after each change of a database. */
     void count(int database) {
-        int factor = isOver ? 0 : !copies.replication().isReplica() ? budget.copyCount() : copies.isExactCopy() ? 0 : 1;
+        int factor = isOver.get()
+                ? 0
+                : !copies.replication().isReplica() ? budget.copyCount() : copies.isExactCopy() ? 0 : 1;
         long bytes = databases.get(database).heapBytes() * factor;
         if (bytes != countedBytes[database]) {
             budget.dataBytes().addAndGet(bytes - countedBytes[database]);
@@ -84,7 +87,7 @@ final class HeapGuard {
     /** The run has ended, so its data and its clients no longer count. */
     void close() {
         addClientBytes(-clientBytes);
-        isOver = true;
+        isOver.set(true);
         countAll();
     }
 
@@ -164,7 +167,7 @@ final class HeapGuard {
 
     /** The requests and replies that wait for one client have grown or shrunk. */
     void addClientBytes(long bytes) {
-        if (!isOver) {
+        if (!isOver.get()) {
             clientBytes += bytes;
             budget.clientBytes().addAndGet(bytes);
         }
