@@ -37,8 +37,7 @@ final class Highlights {
                     "Kafka: death of a leader to next acknowledgement",
                     "kill to next acknowledged record, sent each 10 ms",
                     Peer.KAFKA_SHORT),
-            Choice.of("Kafka", "rolling restart", Peer.PROCESSES),
-            Choice.of("Kafka", "5 GB produced", Peer.PROCESSES));
+            Choice.of("Kafka", "rolling restart", Peer.PROCESSES));
 
     private static final List<Choice> FURTHER = List.of(
             new Choice("an exploration of a service, with all its faults", "all cases of a service", Peer.TESTKIT),

@@ -29,7 +29,7 @@ import java.util.List;
 public final class MappedFiles implements OffHeap {
 
     /** The files in the folder {@code java.io.tmpdir}. */
-    public static final MappedFiles OF_JVM = new MappedFiles(Path.of(System.getProperty("java.io.tmpdir")));
+    public static final MappedFiles OF_JVM = new MappedFiles();
 
     /** An idle heap needs no collection, so deleted data would keep its files. After so many new bytes, this class asks for one. */
     private static final long UNCOLLECTED_BYTES = 1L << 30;
@@ -38,22 +38,20 @@ public final class MappedFiles implements OffHeap {
 
     private record Mapping(WeakReference<ByteBuffer> buffer, int sizeBytes) {}
 
-    private final Path folder;
     private final List<Mapping> mappings = new ArrayList<>();
     private long bytesAfterCollection;
 
-    MappedFiles(Path folder) {
-        this.folder = folder;
-    }
+    private MappedFiles() {}
 
     /** Refuses data if the files would take more than half of the free space of their folder. */
     @Override
     public synchronized ByteBuffer copyOf(List<ByteBuffer> parts, int sizeBytes) throws IOException {
-        if (mappedBytes() > 2 * bytesAfterCollection + UNCOLLECTED_BYTES || !hasSpaceFor(sizeBytes)) {
+        Path folder = Path.of(System.getProperty("java.io.tmpdir")); // each run of an exploration has its own folder
+        if (mappedBytes() > 2 * bytesAfterCollection + UNCOLLECTED_BYTES || !hasSpaceFor(sizeBytes, folder)) {
             System.gc();
             bytesAfterCollection = mappedBytes();
         }
-        if (!hasSpaceFor(sizeBytes)) {
+        if (!hasSpaceFor(sizeBytes, folder)) {
             throw new IOException(
                     "the temporary files have " + (mappedBytes() >> 20) + " MiB, half of the free space of " + folder);
         }
@@ -66,7 +64,7 @@ public final class MappedFiles implements OffHeap {
         }
     }
 
-    private boolean hasSpaceFor(int sizeBytes) throws IOException {
+    private boolean hasSpaceFor(int sizeBytes, Path folder) throws IOException {
         return mappedBytes() + 2L * sizeBytes <= Files.getFileStore(folder).getUsableSpace();
     }
 
