@@ -102,7 +102,7 @@ class SiteInBrowserTest {
         follow("#mdbook-sidebar a[href$=\"docs/schema-registry.html\"]");
 
         awaitPage("docs/schema-registry.html");
-        assertThat(browser.text("#mdbook-sidebar")).containsSubsequence("Tutorial", "Explanations", "Reference");
+        assertThat(browser.text("#mdbook-sidebar")).containsSubsequence("Tutorial", "Faults", "Reference");
     }
 
     @Test
