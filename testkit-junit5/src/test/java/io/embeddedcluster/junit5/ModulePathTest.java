@@ -111,7 +111,7 @@ class ModulePathTest {
     void explorationWithALimitNeedsAnOpenEngine() throws Exception {
         assertThat(outputWith(Map.of(
                         "JDK_JAVA_OPTIONS", "-Dembeddedcluster.explore=true -Dembeddedcluster.explore.minutes=1")))
-                .contains("the build could lose a find", "--add-opens org.junit.jupiter.engine/");
+                .contains("the build could lose a bug report", "--add-opens org.junit.jupiter.engine/");
     }
 
     private String outputWith(Map<String, String> variables) throws Exception {

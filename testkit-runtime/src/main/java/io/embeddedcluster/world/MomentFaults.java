@@ -3,7 +3,7 @@ package io.embeddedcluster.world;
 import io.embeddedcluster.fault.Fault;
 
 /**
- * Injects one fault at one moment of the application's work. An exploration prints such calls, so that a plain test can repeat its find.
+ * Injects one fault at one moment of the application's work. An exploration prints such calls, so that a plain test can repeat a bug.
  *
  * <p>Only the testkit implements this interface. Immutable. Threading: any thread.
  */

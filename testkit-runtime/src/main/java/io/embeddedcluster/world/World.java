@@ -67,7 +67,7 @@ public interface World extends AutoCloseable {
      * As {@link #link(String, String)}, for a stub that speaks HTTP/1.1. Each request is a moment, such as {@code POST /payments}. Like a real service, the link does the
      * repeat of a successful idempotent write only once: it gives the stored answer, and the stub sees one request.
      *
-     * <p>The workers of an exploration open such links by themselves. A plain test needs this method to repeat their finds.
+     * <p>The workers of an exploration open such links by themselves. A plain test needs this method to repeat the bugs that they report.
      *
      * @throws IllegalArgumentException as for {@link #link(String, String)}
      */

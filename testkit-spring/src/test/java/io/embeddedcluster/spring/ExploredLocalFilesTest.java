@@ -83,7 +83,7 @@ class ExploredLocalFilesTest {
     @Test
     void countAtLeastOnceIsFound() {
         assertThat(withSwitch(CountingTestCase.class, Map.of("except", OTHER_FAULTS, "seconds", "300")))
-                .contains("\nFind: ", "expected: 2L but was: ");
+                .contains("\nBug: ", "expected: 2L but was: ");
     }
 
     @Test

@@ -73,7 +73,7 @@ class ExploredTemplatesTest {
         String summary = summary(KafkaTestCase.class, OTHER_FAULTS + ",late-");
 
         requireKnownSenders(summary, "refuse-records");
-        assertThat(summary).contains("\nFind: ");
+        assertThat(summary).contains("\nBug: ");
     }
 
     @Test
@@ -81,7 +81,7 @@ class ExploredTemplatesTest {
         String summary = summary(RabbitTestCase.class, OTHER_FAULTS + ",late-");
 
         requireKnownSenders(summary, "nack");
-        assertThat(summary).contains("\nFind: ");
+        assertThat(summary).contains("\nBug: ");
     }
 
     @Test

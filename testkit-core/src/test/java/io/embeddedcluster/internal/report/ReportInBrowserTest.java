@@ -126,7 +126,7 @@ class ReportInBrowserTest {
         pictures.add("close-after 1", Picture.ofCase("close-after 1", new LostOrder(true), "", 0), true, false);
         Path page = PAGE.resolveSibling("explored.html");
         try (OutputStream out = Files.newOutputStream(page)) {
-            new Grid("a test", "", "Result: 1 find.", List.of("Not tried at all: kills."), cases).write(pictures, out);
+            new Grid("a test", "", "Result: 1 bug.", List.of("Not tried at all: kills."), cases).write(pictures, out);
         }
         browser.open(page.toUri().toString());
         awaitDrawn();
@@ -145,7 +145,7 @@ class ReportInBrowserTest {
     void explorationIsAGridWhoseCellsOpenTheirRuns() throws IOException {
         openExploration();
 
-        assertThat(browser.text("#exploration")).contains("Result: 1 find.", "an order is missing", "all: kills.");
+        assertThat(browser.text("#exploration")).contains("Result: 1 bug.", "an order is missing", "all: kills.");
         assertThat(
                         browser.ask(
                                 "[...document.querySelector('.grid').rows].map(row => [...row.cells].map(cell => cell.textContent).join('|'))"))
@@ -157,7 +157,7 @@ class ReportInBrowserTest {
         follow("#neighbours a:nth-child(2)", "The page does not have the run of this case.");
         follow("#neighbours a:nth-child(4)", "the test did not wait for the whole result");
         assertThat(browser.text("#page")).startsWith("Not judged").doesNotContain("No broken promise");
-        follow("#neighbours a", "Result: 1 find.");
+        follow("#neighbours a", "Result: 1 bug.");
     }
 
     private void openFind() throws IOException {

@@ -41,10 +41,10 @@ class ExploredSuiteTest {
                 .anySatisfy(failure ->
                         assertThat(failure).hasStackTraceContaining("*: wrong at INCR of key count because"));
         assertThat(summaries(results))
-                .filteredOn(summary -> summary.contains("\nFind: "))
+                .filteredOn(summary -> summary.contains("\nBug: "))
                 .hasSize(2);
         assertThat(summaries(results))
-                .filteredOn(summary -> summary.contains("fails like a find of"))
+                .filteredOn(summary -> summary.contains("fails like a bug of"))
                 .hasSize(2);
     }
 

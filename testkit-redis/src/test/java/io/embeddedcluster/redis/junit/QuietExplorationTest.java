@@ -60,7 +60,7 @@ class QuietExplorationTest {
         assertThat(String.join("\n", red))
                 .containsOnlyOnce("WRONG  Key count")
                 .containsOnlyOnce("\n  Again  ")
-                .contains("To accept this find");
+                .contains("To accept this bug");
     }
 
     @EmbeddedRedis(cluster = false, config = "appendonly=yes")

@@ -245,7 +245,7 @@ class WaitsUntilRestTest {
     @Test
     void roundsThatNeverBeganAreNoLoss() {
         assertThat(summary(run(EarlyEndTestCase.class, ONLY_WARN, ONLY_LOST_REQUESTS + ",RPUSH,LRANGE,coat,scarf")))
-                .contains("Find: DOUBLED  Key mails has \"hat\" twice")
+                .contains("Bug: DOUBLED  Key mails has \"hat\" twice")
                 .doesNotContain("(lost)");
     }
 

@@ -81,7 +81,7 @@ final class ExploreOptions {
             names = "--accepted",
             paramLabel = "<file>",
             scope = ScopeType.INHERIT,
-            description = "File with accepted finds; " + Explorer.ACCEPTED_FINDS + " by default, if it exists.")
+            description = "File with accepted bugs; " + Explorer.ACCEPTED_FINDS + " by default, if it exists.")
     private @Nullable Path accepted;
 
     @Option(
@@ -103,7 +103,7 @@ final class ExploreOptions {
             names = "--fault",
             paramLabel = "<text>",
             scope = ScopeType.INHERIT,
-            description = "Run the test only once, with this fault, as a find prints it; repeatable.")
+            description = "Run the test only once, with this fault, as a bug report prints it; repeatable.")
     private List<String> faults = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)
@@ -167,7 +167,7 @@ final class ExploreOptions {
             injected.forEach(Fault::close);
             if (injected.stream().anyMatch(fault -> fault.timesFired() == 0)) {
                 throw new IllegalStateException("the test has not reached the moment of each fault in " + aims
-                        + " (expected: a text that a find has printed)");
+                        + " (expected: a text that a bug report has printed)");
             }
             world.await().isRecovered();
             world.check();

@@ -36,7 +36,7 @@ final class Project {
         UNKNOWN(
                 Origin.MAIN,
                 "count as the application's, because the testkit cannot tell from the build whether this code only serves the tests."
-                        + " If it does, a find in these calls is no bug of the application.");
+                        + " If it does, a bug in these calls is a bug of the tests, not of the application.");
 
         private final Origin origin;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(ExploreTestProvider.class)
 public @interface ExploreTest {
 
-    /** {@return after how many seconds of real time no further case begins; with 0, the setting {@code embeddedcluster.explore.seconds} decides, or else 60} With workers, their start and the runs of a find do not count. */
+    /** {@return after how many seconds of real time no further case begins; with 0, the setting {@code embeddedcluster.explore.seconds} decides, or else 60} With workers, their start and the runs that confirm a bug do not count. */
     int seconds() default 0;
 
     /** {@return the seed of the clusters of all runs; 0 for a random seed} */

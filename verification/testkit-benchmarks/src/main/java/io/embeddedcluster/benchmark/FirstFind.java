@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Builds a service with a bug twice with Maven: as usual, and with an exploration until its first find.
+ * Builds a service with a bug twice with Maven: as usual, and with an exploration until its first bug.
  *
  * @param application the folder of the services
  * @param jars their class path. The testkit is in no repository, so each build gets the paths of these jars
@@ -27,7 +27,7 @@ record FirstFind(Path application, List<String> jars) {
     /**
      * Returns the figures of one service.
      *
-     * @throws IllegalStateException if its test fails, or if its exploration has no find
+     * @throws IllegalStateException if its test fails, or if its exploration reports no bug
      */
     List<Figure> measure(String test, String system) throws IOException, InterruptedException {
         double plainSeconds;
@@ -41,9 +41,9 @@ record FirstFind(Path application, List<String> jars) {
             WorkFolder.Wait wait = folder.runUntil(FIND, build(folder, test, true), LIMIT);
             return List.of(
                     new Figure(system + ": plain build", Unit.SECONDS, plainSeconds),
-                    new Figure(system + ": first find", Unit.SECONDS, seconds(wait.time())),
+                    new Figure(system + ": first bug", Unit.SECONDS, seconds(wait.time())),
                     new Figure(
-                            system + ": first find, in plain builds", Unit.COUNT, seconds(wait.time()) / plainSeconds),
+                            system + ": first bug, in plain builds", Unit.COUNT, seconds(wait.time()) / plainSeconds),
                     new Figure(system + ": longest silence", Unit.SECONDS, seconds(wait.longestSilence())));
         }
     }

@@ -82,7 +82,7 @@ final class UserTests {
 
     private List<Figure> firstFind(String test, String system) throws IOException, InterruptedException {
         if (!newerClasses.isEmpty()) {
-            throw new IllegalStateException("benchmark.classes does not reach the builds of a first find");
+            throw new IllegalStateException("benchmark.classes does not reach the builds of a first bug");
         }
         Path application = module.resolve("applications").resolve("bugs");
         return new FirstFind(application, jars(application.resolve("target"))).measure(test, system);

@@ -77,7 +77,7 @@ public final class Suspect {
         search.bugs()
                 .adoptFromOtherTest(bug(), confirmation.suspicion())
                 .ifPresent(test -> search.incidents()
-                        .remark("The case " + planned.words() + " fails like a find of " + test + "."));
+                        .remark("The case " + planned.words() + " fails like a bug of " + test + "."));
         return search.bugs().resultOf(report).map(this::end);
     }
 

@@ -93,7 +93,7 @@ public final class FindText {
 
     /** {@return the harm and the page of a whole report, in one line} */
     public static String listed(String report) {
-        return harm(report) + " The whole find stands above"
+        return harm(report) + " The whole bug report stands above"
                 + labelled(report, Label.PAGE)
                         .map(page -> ", and in " + page)
                         .findFirst()

@@ -155,7 +155,7 @@ final class ExploreSwitch {
             // With a limit, the finds come after the last class, and some build tools lose a failure of the engine.
             if (exploration.suite().budget().hasLimit() && !FailedTests.arePossible(test)) {
                 throw new IllegalArgumentException(
-                        "the build could lose a find, because the module path hides JUnit's engine (expected: no limit of minutes, or the JVM option"
+                        "the build could lose a bug report, because the module path hides JUnit's engine (expected: no limit of minutes, or the JVM option"
                                 + " --add-opens org.junit.jupiter.engine/org.junit.jupiter.engine.descriptor=org.junit.platform.commons)");
             }
             add(exploration, test, false);

@@ -57,7 +57,7 @@ record Conclusion(FaultRun run, Trial trial, RequestCallers callers, ReportDraft
 
     private Throwable reported(AssertionError find, boolean failsTest, RunReport report, String text) {
         run.end(Outcome.withFaults(report, FailureText.withNotes(find)).asReported(failsTest));
-        return failsTest ? find : new Dismissal("the settings make this find a warning: " + text);
+        return failsTest ? find : new Dismissal("the settings make this bug a warning: " + text);
     }
 
     /** Ends a run whose failure says nothing about the application. */

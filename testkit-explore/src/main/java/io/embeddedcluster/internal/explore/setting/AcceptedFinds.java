@@ -138,7 +138,7 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
                         || WITH_KIND.matcher(parts[0].strip()).matches())) {
             throw new IllegalArgumentException(
                     place + ": \"" + line + "\" (expected: \"" + VERSION + "\", or \"<test>: <fault> at <moment>"
-                            + BECAUSE + PLACEHOLDER + "\", as a find prints it, with a reason)");
+                            + BECAUSE + PLACEHOLDER + "\", as a bug report prints it, with a reason)");
         }
         return parts[0].strip();
     }
@@ -159,7 +159,7 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
 
     /** {@return the sentences that say how to accept this find} */
     public String hint(String test, Case planned, FindKind kind) {
-        return "To accept this find, add one of these lines to " + file
+        return "To accept this bug, add one of these lines to " + file
                 + ". The second line accepts this harm at this moment in each test:\n" + Shown.line(name(test, planned))
                 + BECAUSE
                 + PLACEHOLDER

@@ -336,9 +336,9 @@ public record Summary(
 
     /** {@return the line with which a program ends} Scripts read it. */
     public String lastLine() {
-        long findCount = tally().bugCount();
-        String none = hasBug() ? "only finds of other tests" : "no find";
-        return "Result: " + verdict((findCount == 0 ? none : number(findCount, "find")) + ".");
+        long bugCount = tally().bugCount();
+        String none = hasBug() ? "only bugs of other tests" : "no bug";
+        return "Result: " + verdict((bugCount == 0 ? none : number(bugCount, "bug")) + ".");
     }
 
     /** {@return the head of the exploration on a page} */
@@ -410,7 +410,7 @@ public record Summary(
 
     /** A find that is only a warning fails no test, so the reports of the build get it from the summary. */
     private static String entry(Row find) {
-        return "Find: " + (FindText.isWhole(find.failure()) ? find.failure() : FindText.firstLine(find.failure()));
+        return "Bug: " + (FindText.isWhole(find.failure()) ? find.failure() : FindText.firstLine(find.failure()));
     }
 
     private String table() {

@@ -88,7 +88,7 @@ public final class UnusedAcceptances {
         boolean haveAllPassed = shard.equals(Shard.WHOLE)
                 && !own.isEmpty()
                 && own.stream().allMatch(row -> row.result().category() == Result.Category.PASSED);
-        return Optional.of(" has accepted no find, because its cases have passed.")
+        return Optional.of(" has accepted no bug, because its cases have passed.")
                 .filter(any -> haveAllPassed);
     }
 

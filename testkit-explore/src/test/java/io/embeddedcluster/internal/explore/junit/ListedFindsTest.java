@@ -20,7 +20,7 @@ class ListedFindsTest {
         finds.addClassesOfMaven(List.of(CLASS));
 
         assertThat(finds.forJunit(find, CLASS + "/[method:buys()]"))
-                .hasMessage("LOST  Table orders lacks it. The whole find stands above, and in file:///page.html");
+                .hasMessage("LOST  Table orders lacks it. The whole bug report stands above, and in file:///page.html");
         assertThat(finds.forJunit(find, "[engine:junit-jupiter]/[class:shop.OtherTest]/[method:buys()]"))
                 .isSameAs(find);
     }

@@ -203,7 +203,7 @@ class SummaryFileTest {
                 .satisfies(
                         whole -> assertThat(whole.text())
                                 .startsWith(
-                                        "Exploration of shop.ShopTest#counts: 1 bug.\n2 cases in 9 s: 1 passed, 1 with a bug, 0 not judged, 0 not tried.\nFind: expected: <3> but was: <5>\n"));
+                                        "Exploration of shop.ShopTest#counts: 1 bug.\n2 cases in 9 s: 1 passed, 1 with a bug, 0 not judged, 0 not tried.\nBug: expected: <3> but was: <5>\n"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Merger.merge(List.of(first, second, second)))
                 .withMessageContaining("[1/2, 2/2, 2/2]");
@@ -226,10 +226,10 @@ class SummaryFileTest {
         String first = second.replace("2/2", "1/2");
 
         assertThat(Merger.merge(List.of(read(first), read(second))).get(0).lastLine())
-                .isEqualTo("Result: 1 find.");
+                .isEqualTo("Result: 1 bug.");
         assertThat(Merger.merge(List.of(read(first.replace("line 7", "line 8")), read(second)))
                         .get(0)
                         .lastLine())
-                .isEqualTo("Result: 2 finds.");
+                .isEqualTo("Result: 2 bugs.");
     }
 }

@@ -56,7 +56,7 @@ class UnusedAcceptancesTest {
     @CsvSource(delimiter = '|', textBlock = """
             shop.ShopTest#counts: lose-answer at INRC | matches no fault at any moment that this exploration has seen.
             shop.ShopTest#counts: lose-anwser at INCR | matches no fault at any moment that this exploration has seen.
-            shop.ShopTest#counts: close-after at INCR | has accepted no find, because its cases have passed.
+            shop.ShopTest#counts: close-after at INCR | has accepted no bug, because its cases have passed.
             shop.GoneTest#counts: lose-answer at INCR | matches nothing, because the class path has no such test.
             """)
     void lineThatAcceptsNothingGetsItsReason(String line, String reason) throws IOException {

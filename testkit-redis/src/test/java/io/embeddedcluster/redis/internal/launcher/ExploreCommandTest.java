@@ -199,7 +199,7 @@ class ExploreCommandTest {
                         "The end of the output of application-1:",
                         "passed: kill-instance-after [1]",
                         "Not tried at all: long faults and faults at a start, because the cases run in real time.")
-                .endsWith("Result: 1 find.\n");
+                .endsWith("Result: 1 bug.\n");
     }
 
     @Test
@@ -223,7 +223,7 @@ class ExploreCommandTest {
     void realServersAreExplored() throws Exception {
         assertThat(explore("SADD cart coat", "retries", "--engine", "redis").output())
                 .contains("passed: ")
-                .endsWith("Result: no find.\n");
+                .endsWith("Result: no bug.\n");
     }
 
     @Test
@@ -277,7 +277,7 @@ class ExploreCommandTest {
                 .contains("  passed: lose-request [1]");
         assertThat(program(List.of("merge", folder.toString()))).satisfies(merged -> {
             assertThat(merged.status()).isOne();
-            assertThat(merged.output()).containsPattern("\nFind: .*the command ended with status 1");
+            assertThat(merged.output()).containsPattern("\nBug: .*the command ended with status 1");
         });
         assertThat(explore("INCR count", "reports", "--fault", "lose-answer at INCR of key count, call 1")
                         .status())

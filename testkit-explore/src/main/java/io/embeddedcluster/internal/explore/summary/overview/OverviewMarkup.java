@@ -76,7 +76,7 @@ record OverviewMarkup(Overview overview, Links links, int mostItems) {
                                         "A case is judged if it has passed or failed for certain. A moment or a fault is judged if one of its cases is. Several failed cases can show one bug."),
                                 Stream.concat(
                                         Stream.of("This summary has only the first " + mostItems
-                                                        + " finds and explorations.")
+                                                        + " bugs and explorations.")
                                                 .filter(any -> Math.max(all.size(), finds.size()) > mostItems),
                                         overview.remarks().stream().limit(mostItems)))
                         .map(remark -> "<p class=\"faint\">" + escaped(remark) + "</p>\n")

@@ -58,7 +58,7 @@ Not explored: MailTest#mails, because no case could be judged: failed, and no ru
                 .allSatisfy(line -> assertThat(line)
                         .containsIgnoringCase("undecided: 1 case fails")
                         .endsWith("CartTest.java:7 too few")
-                        .doesNotContainIgnoringCase("no bug", "no find"));
+                        .doesNotContainIgnoringCase("no bug"));
         assertThat(new ClosingLines(List.of(summary)).lines().getFirst())
                 .startsWith("Explored 1 of 1 test in 2 s: 1 undecided case. ");
     }
