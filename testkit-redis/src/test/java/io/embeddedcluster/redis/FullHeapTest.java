@@ -247,6 +247,55 @@ class FullHeapTest {
             }
         }
 
+        @ParameterizedTest
+        @CsvSource({
+            "RPUSH k #VALUE, LPOP k %d",
+            "RPUSH k #VALUE, BLMPOP 0 1 k RIGHT COUNT %d",
+            "SADD k #VALUE, SPOP k %d",
+            "ZADD k 1 #VALUE, ZPOPMIN k %d",
+            "XADD k * f VALUE, XREADGROUP GROUP g c COUNT %d STREAMS k >"
+        })
+        void takingTooMuchAtOnceLosesNothing(String write, String take) {
+            try (RedisCluster redis = single().start();
+                    Jedis client = RawConnections.jedis(redis.node(1))) {
+                for (int number = 0; number < 40; number++) {
+                    send(client, write.replace("#", Integer.toString(number)).replace("VALUE", MEGABYTE));
+                }
+                if (client.type("k").equals("stream")) {
+                    send(client, "XGROUP CREATE k g 0");
+                }
+
+                assertRefused(client, () -> send(client, take.formatted(40)));
+                assertThat(megabytesIn(send(client, take.formatted(20)))
+                                + megabytesIn(send(client, take.formatted(20))))
+                        .isEqualTo(40);
+            }
+        }
+
+        private static int megabytesIn(Object reply) {
+            return switch (reply) {
+                case List<?> parts ->
+                    parts.stream().mapToInt(FloodTestCase::megabytesIn).sum();
+                case byte[] bytes -> bytes.length >> 20;
+                default -> 0;
+            };
+        }
+
+        @Test
+        void transactionGetsAllThatItPops() {
+            try (RedisCluster redis = single().start();
+                    Jedis client = RawConnections.jedis(redis.node(1))) {
+                for (int number = 0; number < 34; number++) {
+                    client.rpush("k", MEGABYTE);
+                }
+                Transaction pops = client.multi();
+                for (int number = 0; number < 34; number++) {
+                    pops.lpop("k");
+                }
+                assertThat(pops.exec()).hasSize(34).allMatch(MEGABYTE::equals);
+            }
+        }
+
         @Test
         void emptyArgumentsCount() throws IOException {
             try (RedisCluster redis = single().start();

@@ -151,14 +151,16 @@ final class HeapGuard {
                 "The keys of all servers would need more than " + (MOST_DATA_BYTES >> 20) + " MiB");
     }
 
-    /** {@return the reply of a command that has run, or an error if the reply is too long} */
+    /** {@return the reply of a command that has run, or an error if the reply is too long} A write keeps its reply, which can be the last copy of the data. */
     Reply limited(Entry command, Call call, Reply reply) {
         if (command.spec().name().equals("exec")) {
             transactionReplyBytes = 0;
             return reply;
         }
         long bytes = reply.sizeBytes();
-        if (bytes > Reply.SHORT_BYTES && transactionReplyBytes + bytes > HeapMeter.MOST_BYTES) {
+        if (bytes > Reply.SHORT_BYTES
+                && transactionReplyBytes + bytes > HeapMeter.MOST_BYTES
+                && !command.spec().isWrite()) {
             return HeapMeter.refusal("The command has run, but its reply").reply();
         }
         transactionReplyBytes += call.client().transaction().isPresent() ? bytes : 0;

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.wire;
 
 import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.HeapShare;
+import java.util.stream.Stream;
 
 /** Counts the heap that one step of a server needs, such as a reply, and ends the step before it fills the heap. */
 public final class HeapMeter {
@@ -9,7 +10,7 @@ public final class HeapMeter {
     /**
      * The size of one request, transaction, string or reply, and of the writes of one script or a value that it passes on. The limit is at most an
      * eighth of the heap. Each argument counts about 40 bytes more than its length, and each element of a reply 16. Beyond the limit, the client gets
-     * the error {@code OOM}, and its connection stays open. If only the reply is too long, the command has run.
+     * the error {@code OOM}, and its connection stays open. A pop or an {@code XREADGROUP} whose reply would be too long changes nothing. A script whose reply is too long has run.
      */
     @Limit("Redis")
     private static final int REAL_BYTES = 1 << 30;
@@ -41,6 +42,12 @@ public final class HeapMeter {
     /** {@return the error for a step that is above the limit} */
     public static CommandException refusal(String subject) {
         return CommandException.outOfHeap(subject + " needs more than " + (MOST_BYTES >> 20) + " MiB");
+    }
+
+    /** Throws a {@link CommandException} if a reply with these elements is above the limit. A command asks this before it removes the elements. */
+    public static void requireReply(Stream<Reply> elements) {
+        HeapMeter meter = new HeapMeter("The reply");
+        elements.forEach(element -> meter.add(element.sizeBytes()));
     }
 
     /** Throws a {@link CommandException} if a reply with so many elements is above the limit. */

@@ -7,6 +7,7 @@ import io.embeddedcluster.redis.internal.data.ListValue;
 import io.embeddedcluster.redis.internal.data.ListValue.End;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,6 +77,10 @@ public final class ListPopCommands {
     /** {@return the elements that were removed from the end of a list; empty if there is no list} */
     private static Optional<List<Reply>> pop(Call call, Bytes key, End end, long most) {
         return call.keys().find(key, ListValue.class).map(list -> {
+            if (most > 1) {
+                HeapMeter.requireReply((end == End.LEFT ? list : list.reversed())
+                        .stream().limit(most).map(Reply::of));
+            }
             List<Reply> elements = new ArrayList<>();
             while (elements.size() < most && !list.isEmpty()) {
                 elements.add(Reply.of(list.pop(end)));

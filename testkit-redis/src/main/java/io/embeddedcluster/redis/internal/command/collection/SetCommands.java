@@ -108,6 +108,7 @@ public final class SetCommands {
 
     private static List<Reply> take(Call call, SetValue set, List<Bytes> members) {
         if (!members.isEmpty()) {
+            HeapMeter.requireReply(members.stream().map(Reply::of));
             members.forEach(set::remove);
             call.keys().changed(call.argument(1));
             List<Bytes> removal = Call.command("SREM", call.argument(1));

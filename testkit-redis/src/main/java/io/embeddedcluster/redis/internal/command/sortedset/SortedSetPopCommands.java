@@ -8,6 +8,7 @@ import io.embeddedcluster.redis.internal.data.ScoredMember;
 import io.embeddedcluster.redis.internal.data.SortedSetValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,7 @@ public final class SortedSetPopCommands {
                         value.members(new Ranks(0, (int) Math.min(count, value.size())), isHighest))
                 .orElse(List.of());
         if (!members.isEmpty()) {
+            HeapMeter.requireReply(members.stream().map(member -> Reply.of(member.member())));
             members.forEach(member -> set.get().remove(member.member()));
             call.keys().changed(key);
         }

@@ -12,12 +12,15 @@ import io.embeddedcluster.redis.internal.data.stream.StreamId;
 import io.embeddedcluster.redis.internal.data.stream.StreamValue;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code XREAD} and {@code XREADGROUP}, which can wait for new entries. */
 final class StreamReadCommands {
@@ -135,6 +138,11 @@ final class StreamReadCommands {
             Call call, StreamReadOptions options, List<StreamId> positions, List<List<Bytes>> newConsumers) {
         List<ConsumerGroup> groups =
                 options.keys().stream().map(key -> group(call, options, key)).toList();
+        HeapMeter.requireReply(IntStream.range(0, groups.size())
+                .boxed()
+                .flatMap(i -> next(groups.get(i), options.reader().get(1), positions.get(i))
+                        .limit(options.limit()))
+                .map(StreamSyntax::reply));
         List<Reply> found = new ArrayList<>();
         List<List<Bytes>> effects = new ArrayList<>();
         for (int i = 0; i < groups.size(); i++) {
@@ -158,6 +166,17 @@ final class StreamReadCommands {
         effects.addAll(0, newConsumers);
         call.replaceEffects(effects);
         return found;
+    }
+
+    /** {@return the entries that a consumer would get from this position on} */
+    private static Stream<StreamEntry> next(ConsumerGroup group, Bytes consumer, StreamId position) {
+        if (position.equals(NEW_ENTRIES)) {
+            return StreamSyntax.lazily(group.stream().after(group.lastId()));
+        }
+        return group.consumer(consumer).stream()
+                .flatMap(known -> StreamSyntax.lazily(
+                        known.pending().tailMap(position, false).keySet()))
+                .flatMap(id -> group.stream().find(id).stream());
     }
 
     /** {@return what a consumer has received and not acknowledged. A real server does not tell its replicas that it was delivered again} */
