@@ -436,6 +436,9 @@ final class Promises implements PromiseObserver {
     boolean areAllInSync() {
         Map<Partition, PartitionImage> present = present();
         return !present.isEmpty()
+                // The end of a reassignment can remove a replica, so that the next lost disk has the last copy.
+                && present.values().stream()
+                        .noneMatch(partition -> partition.reassignment().isUnderWay())
                 && present.keySet().stream()
                         .allMatch(partition -> observed(partition)
                                 .state()
