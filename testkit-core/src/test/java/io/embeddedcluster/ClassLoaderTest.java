@@ -2,14 +2,13 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.fixture.OtherJvm;
+import io.embeddedcluster.support.OtherJvm;
 import java.io.File;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +27,7 @@ class ClassLoaderTest {
     /** The JDK keeps some classes in soft references, which this JVM clears at once. */
     @Test
     void aClosedClusterLeavesItsClassesToTheGarbageCollector() throws Exception {
-        assertThat(OtherJvm.run(UseAndForget.class, List.of(), "-XX:SoftRefLRUPolicyMSPerMB=0"))
+        assertThat(OtherJvm.run(UseAndForget.class, "-XX:SoftRefLRUPolicyMSPerMB=0"))
                 .endsWith("classes are unloaded, threads that are left: []" + System.lineSeparator());
     }
 

@@ -3,10 +3,9 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.fault.Fault;
-import io.embeddedcluster.fixture.OtherJvm;
+import io.embeddedcluster.support.OtherJvm;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,8 +18,7 @@ class DefaultLocaleTest {
     @ParameterizedTest
     @CsvSource({"ar, EG", "tr, TR"})
     void textsAreTheSameForEveryDefaultLocale(String language, String country) throws Exception {
-        String output =
-                OtherJvm.run(Describe.class, List.of(), "-Duser.language=" + language, "-Duser.country=" + country);
+        String output = OtherJvm.run(Describe.class, "-Duser.language=" + language, "-Duser.country=" + country);
 
         assertThat(output)
                 .contains("orders-0 leader=broker-1 leaderEpoch=0", " ms  broker-1 ", "latency of 10 ms")
@@ -38,8 +36,11 @@ class DefaultLocaleTest {
                             .quorum(1)
                             .topic(TopicSpec.of("orders", 1, 1))
                             .start();
-                    Fault slow =
-                            cluster.faults().clients().to(cluster.broker(1)).latency(Duration.ofMillis(10))) {
+                    Fault slow = cluster.faults()
+                            .clients()
+                            .to(cluster.broker(1))
+                            .latency(Duration.ofMillis(10))
+                            .mayNotFire()) {
                 String text = cluster.describe() + cluster.journal().story(100) + slow;
                 System.out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
             }

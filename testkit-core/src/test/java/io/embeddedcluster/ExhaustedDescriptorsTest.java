@@ -2,7 +2,7 @@ package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.embeddedcluster.fixture.OtherJvm;
+import io.embeddedcluster.support.OtherJvm;
 import io.embeddedcluster.world.ClusterStateException;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -24,8 +24,9 @@ class ExhaustedDescriptorsTest {
 
     @Test
     void aStartWithoutDescriptorsSaysSoAndTheNextOneSucceeds() throws Exception {
-        String output =
-                OtherJvm.run(StartTwice.class, List.of("sh", "-c", "ulimit -n " + LIMIT + " && exec \"$0\" \"$@\""));
+        ProcessBuilder jvm = OtherJvm.command(StartTwice.class);
+        jvm.command().addAll(0, List.of("sh", "-c", "ulimit -n " + LIMIT + " && exec \"$0\" \"$@\""));
+        String output = OtherJvm.run(jvm);
 
         assertThat(output).containsPattern("refused: .*Too many open files").contains("started: ");
     }

@@ -3,11 +3,10 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.embeddedcluster.fixture.OtherJvm;
+import io.embeddedcluster.support.OtherJvm;
 import io.embeddedcluster.support.Promises;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,7 @@ class LargeHistoryTest {
 
     @Test
     void tenMillionEffectsInHalfAGigabyteAreAnIncompleteHistory() throws Exception {
-        assertThat(OtherJvm.run(Program.class, List.of(), "-Xmx512m", "-XX:+ExitOnOutOfMemoryError"))
+        assertThat(OtherJvm.run(Program.class, "-Xmx512m"))
                 .containsSubsequence(
                         "small: the check has compared nothing",
                         "large: ",

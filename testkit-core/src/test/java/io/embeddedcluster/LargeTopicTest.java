@@ -3,8 +3,8 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.embeddedcluster.fixture.OtherJvm;
 import io.embeddedcluster.support.LiveHeap;
+import io.embeddedcluster.support.OtherJvm;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import java.lang.management.BufferPoolMXBean;
@@ -15,7 +15,6 @@ import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -29,27 +28,19 @@ class LargeTopicTest {
 
     private static final String DONE = "all is done";
 
-    private static String run(Class<?> program, String... options) throws Exception {
-        return OtherJvm.run(
-                program,
-                List.of(),
-                Stream.concat(Stream.of("-XX:+ExitOnOutOfMemoryError"), Stream.of(options))
-                        .toArray(String[]::new));
-    }
-
     @Test
     void recordsLeaveTheHeapAndSurviveFaultsAndGoWithTheirTopic() throws Exception {
-        assertThat(run(LargerThanHeap.class, "-Xmx128m")).contains(DONE);
+        assertThat(OtherJvm.run(LargerThanHeap.class, "-Xmx128m")).contains(DONE);
     }
 
     @Test
     void millionRecordsAreListedAndComparedWithTheirEffects() throws Exception {
-        assertThat(run(Million.class, "-Xmx256m")).contains(DONE);
+        assertThat(OtherJvm.run(Million.class, "-Xmx256m")).contains(DONE);
     }
 
     @Test
     void withoutTemporaryFilesTheBrokersRefuseRecordsAndServeOn() throws Exception {
-        assertThat(run(NoFiles.class, "-Xmx128m", "-Djava.io.tmpdir=pom.xml/no-such-folder"))
+        assertThat(OtherJvm.run(NoFiles.class, "-Xmx128m", "-Djava.io.tmpdir=pom.xml/no-such-folder"))
                 .containsSubsequence("the disks of the brokers are full", "no-such-folder", DONE);
     }
 

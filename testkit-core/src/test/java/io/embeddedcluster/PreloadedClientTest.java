@@ -3,8 +3,7 @@ package io.embeddedcluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.embeddedcluster.fixture.OtherJvm;
-import java.util.List;
+import io.embeddedcluster.support.OtherJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +37,7 @@ class PreloadedClientTest {
     }
 
     private static String start(int brokers) throws Exception {
-        return OtherJvm.run(Program.class, List.of(), "-Xlog:class+load", "-Dbrokers=" + brokers);
+        return OtherJvm.run(Program.class, "-Xlog:class+load", "-Dbrokers=" + brokers);
     }
 
     static final class Program {

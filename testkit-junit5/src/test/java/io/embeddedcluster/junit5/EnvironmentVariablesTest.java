@@ -3,6 +3,7 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.support.OtherJvm;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,7 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EnvironmentVariablesTest {
 
     private static String failureWith(Map<String, String> variables) throws Exception {
-        return OtherJvm.run(EnvironmentVariablesTest.class, System.getProperty("java.class.path"), variables);
+        ProcessBuilder jvm = OtherJvm.command(EnvironmentVariablesTest.class, "-XX:TieredStopAtLevel=1");
+        jvm.environment().putAll(variables);
+        return OtherJvm.run(jvm);
     }
 
     @Test

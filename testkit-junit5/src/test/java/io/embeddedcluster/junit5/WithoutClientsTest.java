@@ -3,10 +3,10 @@ package io.embeddedcluster.junit5;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.support.OtherJvm;
 import io.embeddedcluster.world.junit.WorldResource;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -25,8 +25,9 @@ class WithoutClientsTest {
                 .filter(entry -> !CLIENTS.matcher(Path.of(entry).getFileName().toString())
                         .find())
                 .collect(Collectors.joining(File.pathSeparator));
-        String output = OtherJvm.run(Program.class, classpath, Map.of());
-        assertThat(output).contains("ran without clients");
+        ProcessBuilder jvm = OtherJvm.command(Program.class, "-XX:TieredStopAtLevel=1");
+        jvm.environment().put("CLASSPATH", classpath);
+        assertThat(OtherJvm.run(jvm)).contains("ran without clients");
     }
 
     /** Runs in the other JVM. */

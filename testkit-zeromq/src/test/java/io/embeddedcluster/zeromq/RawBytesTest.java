@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.Toxic;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
@@ -169,7 +170,8 @@ class RawBytesTest {
 
         passes(near, far, header + "61");
 
-        assertThat(link.summary()).containsPattern("because it has a message of more than \\d+ MiB");
+        assertThat(link.summary())
+                .contains("because it has a message of more than " + (HeapShare.limit(64 << 20, 32) >> 20) + " MiB");
     }
 
     /** HTTP, ZMTP 1.0 with a long identity, and ZMTP 2.0. */

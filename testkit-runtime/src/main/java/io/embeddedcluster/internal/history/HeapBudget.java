@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.history;
 
 import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import java.util.Locale;
 
 /** Counts the names that a check keeps, and ends the check before they fill the heap. Threading: one thread. */
@@ -17,7 +18,7 @@ public final class HeapBudget {
     private static final int BYTES_PER_NAME = 200;
 
     private final String subject;
-    private final long limitBytes = Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT;
+    private final long limitBytes = HeapShare.percent(HEAP_PERCENT);
     private long count;
     private long usedBytes;
 

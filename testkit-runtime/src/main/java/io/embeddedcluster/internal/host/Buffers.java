@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.host;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /** Handles data that consists of several buffers. */
 public final class Buffers {
@@ -28,5 +29,12 @@ public final class Buffers {
             position += piece.remaining();
         }
         return joined;
+    }
+
+    /** {@return one character for each remaining byte} It does not move the position. */
+    public static String latin1(ByteBuffer bytes) {
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(bytes.position(), copy);
+        return new String(copy, StandardCharsets.ISO_8859_1);
     }
 }

@@ -55,13 +55,6 @@ final class BodyText {
         return -1;
     }
 
-    /** {@return one character for each byte} */
-    static String latin1(ByteBuffer bytes) {
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(bytes.position(), copy);
-        return new String(copy, StandardCharsets.ISO_8859_1);
-    }
-
     private BodyText add(ByteBuffer piece) {
         beginning.put(piece.slice(0, Math.min(piece.limit(), beginning.remaining())));
         sizeBytes += piece.limit();

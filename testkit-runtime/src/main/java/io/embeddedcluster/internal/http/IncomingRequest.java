@@ -107,9 +107,8 @@ final class IncomingRequest {
     private ByteBuffer withoutOfferOfHttp2() {
         ByteBuffer all = bytes();
         int headBytes = Math.max(0, BodyText.indexOf(all, "\r\n\r\n", 0));
-        String head = OFFER_OF_HTTP_2
-                .matcher(BodyText.latin1(all.slice(0, headBytes)))
-                .replaceAll("");
+        String head =
+                OFFER_OF_HTTP_2.matcher(Buffers.latin1(all.slice(0, headBytes))).replaceAll("");
         return Buffers.joined(StandardCharsets.ISO_8859_1.encode(head), all.position(headBytes));
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.http;
 
 import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.history.RecordText;
+import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.host.live.http.HttpHead;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -75,7 +76,7 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                 .filter(header -> KEY_IN_HEADER.matcher(header.getKey()).matches())
                 .map(Map.Entry::getValue);
         String fields = head.target() + " "
-                + BodyText.latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES)));
+                + Buffers.latin1(body.slice(body.position(), Math.min(body.remaining(), MOST_SEARCHED_BYTES)));
         Stream<String> inFields = values(KEY_IN_FIELD, fields);
         // With another body, the same request id is another request, and no misuse of a key.
         Stream<String> ids = values(REQUEST_ID, fields).limit(1).map(id -> id + contents);

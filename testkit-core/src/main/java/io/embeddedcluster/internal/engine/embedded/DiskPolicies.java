@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.engine.embedded;
 import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.engine.live.DiskPolicy;
 import io.embeddedcluster.internal.host.DiskSpace;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.live.spill.MappedFiles;
 import io.embeddedcluster.internal.journal.Log;
 
@@ -31,7 +32,7 @@ final class DiskPolicies {
 
     private static DiskSpace shareOfHeap() {
         return new DiskSpace(
-                Runtime.getRuntime().maxMemory() / 100 * HEAP_PERCENT,
+                HeapShare.percent(HEAP_PERCENT),
                 reason -> LOGGER.warn(
                         "the disks of the brokers are full: {}. Clients get KAFKA_STORAGE_ERROR now. Give the JVM a larger"
                                 + " heap (-Xmx), write less or in larger batches, or set retention.bytes for the topics",

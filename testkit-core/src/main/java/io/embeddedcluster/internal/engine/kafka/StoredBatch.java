@@ -57,7 +57,7 @@ public record StoredBatch(
     public static List<StoredBatch> from(long startOffset, List<StoredBatch> all) {
         List<StoredBatch> kept = new ArrayList<>(all);
         kept.removeIf(batch -> batch.lastOffset() < startOffset);
-        if (!kept.isEmpty()) {
+        if (startOffset > 0 && !kept.isEmpty()) {
             StoredBatch first = kept.removeFirst();
             List<StoredRecord> rest = first.records().get().stream()
                     .filter(record -> record.offset() >= startOffset)

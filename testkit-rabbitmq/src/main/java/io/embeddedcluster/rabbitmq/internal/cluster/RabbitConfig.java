@@ -56,7 +56,7 @@ public final class RabbitConfig {
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
 
     /** The largest body that the heap can take. The client and each node have copies of it. */
-    public static final int BODY_BYTES_IN_HEAP = HeapShare.limitOfOne(Integer.MAX_VALUE) / 3;
+    public static final int BODY_BYTES_IN_HEAP = HeapShare.limit(Integer.MAX_VALUE, 12);
 
     private static final SortedMap<String, ConfigDefinition> DEFINITIONS = definitions();
 

@@ -56,7 +56,7 @@ public final class InputFile {
     }
 
     private static byte[] bytes(String setting, String location) throws IOException {
-        int mostBytes = HeapShare.limit(2 * MOST_FILE_BYTES) / 2;
+        int mostBytes = HeapShare.limit(MOST_FILE_BYTES, 16);
         try (InputStream in = open(location)) {
             byte[] bytes = in.readNBytes(mostBytes + 1);
             if (bytes.length > mostBytes) {

@@ -21,8 +21,8 @@ import io.embeddedcluster.redis.internal.check.RedisChecker;
 import io.embeddedcluster.redis.internal.command.HostNames;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.node.ClusterHeap;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
-import io.embeddedcluster.redis.internal.node.HeapBudget;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.node.ServerRole;
@@ -61,7 +61,7 @@ public final class RedisEngine extends ServersEngine {
 
     private final WriteLedger ledger = new WriteLedger();
     private final DiskPolicy disks = new DiskPolicy(DiskSpace.sharing(MappedFiles.OF_JVM), false);
-    private final HeapBudget heap;
+    private final ClusterHeap heap;
     private final LiveServers servers;
     private final RedisChecker checker;
     private final RedisRecording recording;
@@ -74,7 +74,7 @@ public final class RedisEngine extends ServersEngine {
 
     private RedisEngine(LiveNodes live, ServerPlan plan) {
         super(live, plan);
-        this.heap = new HeapBudget(plan.serverCount() / Math.max(1, plan.masterCount()));
+        this.heap = new ClusterHeap(plan.serverCount() / Math.max(1, plan.masterCount()));
         this.recording = new RedisRecording(live.journal()::tick);
         this.servers = new LiveServers(live, slots, this::topology);
         this.checker = new RedisChecker(ledger, servers);

@@ -1,6 +1,7 @@
 package io.embeddedcluster.redis.internal.node;
 
 import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandTable.Entry;
@@ -30,7 +31,7 @@ final class HeapGuard {
     @Limit("Redis")
     private static final int DATA_PERCENT = 45;
 
-    private static final long MOST_DATA_BYTES = Runtime.getRuntime().maxMemory() / 100 * DATA_PERCENT;
+    private static final long MOST_DATA_BYTES = HeapShare.percent(DATA_PERCENT);
 
     /** New data exists once more for a short time, for the replicas and the disk. */
     private static final int WRITE_FACTOR = 2;
@@ -39,7 +40,7 @@ final class HeapGuard {
     private static final int LEAST_CLIENT_BYTES = 256 << 10;
 
     private final Host host;
-    private final HeapBudget budget;
+    private final ClusterHeap budget;
     private final List<Keyspace> databases;
     private final DataCopies copies;
     private final Effects effects;

@@ -10,8 +10,8 @@ import io.embeddedcluster.internal.host.simulated.Split;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.Settings;
 import io.embeddedcluster.redis.internal.history.WriteLedger;
+import io.embeddedcluster.redis.internal.node.ClusterHeap;
 import io.embeddedcluster.redis.internal.node.FrozenTopology;
-import io.embeddedcluster.redis.internal.node.HeapBudget;
 import io.embeddedcluster.redis.internal.node.NodeSetup;
 import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.recording.RedisRecording;
@@ -132,7 +132,7 @@ final class SentinelSimulation {
                                     .findFirst(),
                             AssertionError::new,
                             ledger,
-                            new HeapBudget(1),
+                            new ClusterHeap(1),
                             Optional.empty(),
                             new FrozenTopology(),
                             new RedisRecording(() -> 0),

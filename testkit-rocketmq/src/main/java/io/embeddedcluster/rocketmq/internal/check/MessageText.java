@@ -54,7 +54,7 @@ public final class MessageText {
         byte[] packed = new byte[message.body().remaining()];
         message.body().get(packed);
         try (InputStream in = unpacking(message, new ByteArrayInputStream(packed))) {
-            return RecordText.whole(ByteBuffer.wrap(in.readNBytes(HeapShare.limit(4 * MOST_INFLATED_BYTES) / 4)));
+            return RecordText.whole(ByteBuffer.wrap(in.readNBytes(HeapShare.limit(MOST_INFLATED_BYTES, 32))));
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
             return RecordText.whole(message.body());
         }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.registry.internal.api;
 
 import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
 import io.embeddedcluster.registry.internal.bridge.RegistryException.Code;
@@ -67,7 +68,7 @@ record Registrations(Subjects subjects, Settings settings) {
     }
 
     private void requireRoomFor(Content content) {
-        long mostBytes = Runtime.getRuntime().maxMemory() / 100 * MOST_STORED_HEAP_PERCENT;
+        long mostBytes = HeapShare.percent(MOST_STORED_HEAP_PERCENT);
         if (subjects.textBytes() + content.textBytes() > mostBytes) {
             throw new RegistryException(
                     Code.SCHEMA_TOO_LARGE,

@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql.internal.wire;
 
+import io.embeddedcluster.internal.host.Buffers;
 import io.embeddedcluster.internal.passage.WaitingBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,10 +44,7 @@ final class PostgresMessages {
     }
 
     static String text(ByteBuffer body) {
-        ByteBuffer field = field(body);
-        byte[] bytes = new byte[field.remaining()];
-        field.get(bytes);
-        return new String(bytes, StandardCharsets.ISO_8859_1);
+        return Buffers.latin1(field(body));
     }
 
     static ByteBuffer of(char type, String body) {

@@ -25,7 +25,7 @@ final class ZmtpReader {
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
 
     /** The history copies a message several times, and needs two digits for a binary byte. */
-    static final int MOST_HELD_BYTES = HeapShare.limit(4 * MOST_MESSAGE_BYTES) / 4;
+    static final int MOST_HELD_BYTES = HeapShare.limit(MOST_MESSAGE_BYTES, 32);
 
     /** A frame needs about this much heap beside its bytes. */
     private static final int FRAME_OVERHEAD_BYTES = 64;

@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param dataBytes for the keys of all masters, and for their copies
  * @param clientBytes for the requests and replies that wait
  */
-public record HeapBudget(int copyCount, AtomicLong dataBytes, AtomicLong clientBytes) {
+public record ClusterHeap(int copyCount, AtomicLong dataBytes, AtomicLong clientBytes) {
 
-    /** Makes the budget of empty servers. */
-    public HeapBudget(int copyCount) {
+    /** Begins with empty servers. */
+    public ClusterHeap(int copyCount) {
         this(copyCount, new AtomicLong(), new AtomicLong());
     }
 }
