@@ -16,7 +16,10 @@ import java.util.TreeMap;
  */
 public record TopicSpec(String name, int partitions, int replicationFactor, Map<String, String> config) {
 
-    /** The highest number of partitions of a topic that a test declares. {@code Admin} can create a larger topic. */
+    /**
+     * The number of partitions of a topic that a test declares, for example with {@code @Topic}. With more partitions, the declaration
+     * throws an {@code IllegalArgumentException}. Kafka's {@code Admin} can create a larger topic.
+     */
     @Limit("Kafka")
     public static final int MAX_PARTITIONS = 1_000;
 

@@ -17,7 +17,10 @@ import java.util.Optional;
 public final class TrafficBuilder {
 
     private static final int DEFAULT_RATE = 1_000;
-    /** The records that one traffic sends in a second. */
+    /**
+     * The number of records that the testkit's background traffic ({@code cluster.traffic(…)}) sends in a second. With a higher
+     * number, {@code recordsPerSecond} throws an {@code IllegalArgumentException}.
+     */
     @Limit("Checks")
     private static final int MAX_RATE = 100_000;
 

@@ -17,7 +17,7 @@ import java.util.Set;
 /** The settings of a cluster, which {@link #start()} starts. {@link JmsCluster#builder()} makes a builder. Threading: one thread. */
 public final class JmsClusterBuilder extends BuilderWithDefaults {
 
-    /** The brokers of a cluster, which are a pair. The builder refuses a higher number. */
+    /** The number of brokers in one cluster: an active broker and its backup. The builder refuses a higher number. */
     @Limit("JMS")
     private static final int MOST_NODES = 2;
 

@@ -38,15 +38,15 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
     /** The default of Redis. */
     private static final String SAVE_POINTS = "3600 1 300 100 60 10000";
 
-    /** The largest number of masters. With more, the builder throws an {@link IllegalArgumentException}. */
+    /** The number of masters in one cluster. With more, the builder throws an {@link IllegalArgumentException}. */
     @Limit("Redis")
     public static final int MAX_MASTERS = 16;
 
-    /** The largest number of replicas of one master. With more, the builder throws an {@link IllegalArgumentException}. */
+    /** The number of replicas of one master. With more, the builder throws an {@link IllegalArgumentException}. */
     @Limit("Redis")
     public static final int MAX_REPLICAS = 5;
 
-    /** The largest number of sentinels. With more, the builder throws an {@link IllegalArgumentException}. */
+    /** The number of sentinels. With more, the builder throws an {@link IllegalArgumentException}. */
     @Limit("Redis")
     public static final int MAX_SENTINELS = 9;
 

@@ -21,15 +21,17 @@ import java.util.regex.Pattern;
 /** The settings of a cluster, which {@link #start()} starts. {@link RocketMqCluster#builder()} makes a builder. Threading: one thread. */
 public final class RocketMqClusterBuilder {
 
-    /** The name servers of a cluster. The builder refuses a higher number. */
+    /** The number of name servers in one cluster. The builder refuses a higher number. */
     @Limit("RocketMQ")
     private static final int MOST_NAME_SERVERS = 5;
 
-    /** The groups of brokers in a cluster. The builder refuses a higher number. */
+    /**
+     * The number of broker groups in one cluster. A group is a master with its slaves. The builder refuses a higher number.
+     */
     @Limit("RocketMQ")
     private static final int MOST_GROUPS = 8;
 
-    /** The brokers of one group. The builder refuses a higher number. */
+    /** The number of brokers in one group, which is a master with its slaves. The builder refuses a higher number. */
     @Limit("RocketMQ")
     private static final int MOST_REPLICAS = 5;
 

@@ -12,7 +12,9 @@ import java.util.List;
  */
 public record CheckResult(List<Anomaly> anomalies, String summary) {
 
-    /** The highest number of anomalies in the result of one check. */
+    /**
+     * The number of anomalies (broken guarantees) that the result of one check lists. The result leaves out further anomalies.
+     */
     @Limit("Checks")
     public static final int MAX_ANOMALIES = 100;
 

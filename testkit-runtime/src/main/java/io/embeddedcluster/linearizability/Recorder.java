@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Puts the beginnings and ends of calls into one order. Threading: any thread; the lock is not held during a call. */
 final class Recorder {
 
-    /** The calls in one check of linearizability. With more calls, the result is unknown. */
+    /** The number of calls in one check of linearizability. With more calls, the check gives the result "unknown". */
     @Limit("Checks")
     static final int MAX_CALLS = 2_000_000;
 

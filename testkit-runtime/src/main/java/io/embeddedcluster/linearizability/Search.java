@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Search<S> {
 
-    /** The memory of one search for a linearizable order. Beyond it, the result is unknown. */
+    /**
+     * The memory that a check of linearizability may use to search for a valid order of the calls. If the search needs more, the check
+     * gives the result "unknown".
+     */
     @Limit("Checks")
     static final long MAX_PATH_BYTES = 256L << 20;
 

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** Sends the records of a traffic at a steady rate, on its own thread. The producer chooses the partitions. Threading: any thread. */
 public final class Sender implements AutoCloseable {
 
-    /** The records of one traffic. Its check needs some hundred bytes for each record. */
+    /**
+     * The number of records that the testkit's background traffic ({@code cluster.traffic(…)}) sends in all, because its check needs
+     * some hundred bytes for each record. At the limit, the traffic fails, and asks for a shorter test or a lower rate.
+     */
     @Limit("Checks")
     public static final int MAX_RECORDS = 1_000_000;
 

@@ -32,7 +32,10 @@ public final class ApplicationEngine extends LiveEngine {
     /** The name of the anomaly if a thread of an instance has died. */
     public static final String DIED = "instance-failed";
 
-    /** The instances of one application. */
+    /**
+     * The number of instances of your application that the testkit runs. With a higher number, it throws an
+     * {@code IllegalArgumentException}.
+     */
     @Limit("Explorations")
     private static final int MOST_INSTANCES = 100;
 

@@ -8,9 +8,10 @@ import java.util.Locale;
 public final class HeapBudget {
 
     /**
-     * The share of the heap that a check of effects may use for the effects that it must compare one by one, and again for their causes. Each
-     * needs about 200 bytes, and twice its text. An effect that has exactly one cause in a list or in Kafka needs only 20 bytes, unless the check
-     * is about order. Beyond this share, the check gives {@code incomplete-history}.
+     * The share of the heap that a check of effects may use. Such a check compares the work of your application (the effects) with the
+     * messages that caused it. The effects and the messages may each fill this share. Each needs about 200 bytes plus twice the size
+     * of its text. Most effects need only 20 bytes: those with exactly one cause in a list or in Kafka, in a check that ignores the
+     * order. Beyond the limit, the check reports {@code incomplete-history}.
      */
     @Limit("Checks")
     private static final int HEAP_PERCENT = 40;

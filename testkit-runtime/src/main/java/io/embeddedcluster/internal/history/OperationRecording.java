@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 public abstract class OperationRecording<T> implements AutoCloseable {
 
     /**
-     * The part of a history that stays in the heap. The rest lies in a temporary file. A check reads all of it, and gives
-     * {@code incomplete-history} beyond three quarters of the heap, so call {@code history().clear()} now and then in a long test.
+     * The size of the part of a history (the recorded requests of clients) that stays in the heap. The rest moves into a temporary
+     * file. A check reads the whole history, and reports {@code incomplete-history} if this would fill more than three quarters of the
+     * heap. So call {@code history().clear()} now and then in a long test.
      */
     @Limit("Checks")
     private static final long MEMORY_BYTES = 32 << 20;
@@ -35,7 +36,10 @@ public abstract class OperationRecording<T> implements AutoCloseable {
     /** A check needs about so much heap for each operation, and twice the operation's bytes. */
     private static final long HEAP_BYTES_PER_OPERATION = 160;
 
-    /** The requests of a history that wait for their answers. Beyond this number, the oldest request is stored as unanswered. */
+    /**
+     * The number of requests that a history can follow while they wait for their answers. With more, the history records the oldest
+     * request as unanswered.
+     */
     @Limit("Checks")
     static final int MAX_UNANSWERED = 100_000;
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class DiskSpace {
 
     /**
-     * The stored data that the nodes of a cluster keep in the heap, or an eighth of the heap if this is less. More data moves into temporary
-     * files, which may take half of the free space of {@code java.io.tmpdir}.
+     * The size of the data that the servers of a cluster store in the heap. The limit is an eighth of the heap if that is less.
+     * Further data moves into temporary files, which may take half of the free space of {@code java.io.tmpdir}.
      */
     @Limit("Disks")
     private static final int HEAP_DATA_BYTES = 32 << 20;

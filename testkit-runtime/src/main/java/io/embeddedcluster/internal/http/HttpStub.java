@@ -32,8 +32,9 @@ public final class HttpStub {
     }
 
     /**
-     * The size of all requests that one link holds at the same time. They may also fill at most an eighth of the heap. A further large
-     * request and the rest of its connection pass as bytes, so they are no moments for faults.
+     * The total size of the HTTP requests that one proxy of the testkit holds at the same time. The limit is an eighth of the heap if
+     * that is less. If a further large request arrives, the proxy forwards the rest of this connection without decoding it, so no
+     * fault can hit its single requests.
      */
     @Limit("HTTP links")
     private static final int MOST_HELD_BYTES = 1 << 30;

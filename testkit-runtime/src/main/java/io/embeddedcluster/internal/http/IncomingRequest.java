@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 final class IncomingRequest {
 
     /**
-     * The size of one request that the link reads, and of one answer that it keeps for a repeat. A larger request and the rest of its
-     * connection pass as bytes, so they are no moments for faults.
+     * The size of one HTTP request that the testkit's proxy can decode. From a larger request on, the proxy forwards the connection
+     * without decoding it, so no fault can hit a single request. The same limit applies to a response that the proxy stores to answer
+     * a repeated request.
      */
     @Limit("HTTP links")
     static final int MOST_BYTES = 16 << 20;

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  */
 public record RequestIdentity(String request, Optional<String> key, String sender, String contents) {
 
-    /** The beginning of a body in which the link looks for an idempotency key. It does not see a later key. */
+    /**
+     * How far the testkit's proxy searches the body of an HTTP request for an idempotency key. The proxy does not notice a key that
+     * comes later in the body.
+     */
     @Limit("HTTP links")
     private static final int MOST_SEARCHED_BYTES = 1 << 20;
 

@@ -24,15 +24,16 @@ import java.util.function.Predicate;
 final class StoredAnswers {
 
     /**
-     * The answers that one link keeps for repeats of their requests. Beyond the limit, it forgets the oldest answer, whose repeat reaches the
-     * stub.
+     * The number of HTTP responses that one proxy of the testkit stores, so that it can answer a repeated request itself. With more,
+     * the proxy forgets the oldest response. A repeat of that request then reaches your stub.
      */
     @Limit("HTTP links")
     private static final int MOST_ANSWERS = 1_000;
 
     /**
-     * The size of all answers that one link keeps for repeats. They may also fill at most an eighth of the heap. Beyond the limit, the link
-     * forgets the oldest answer.
+     * The total size of the HTTP responses that one proxy of the testkit stores, so that it can answer a repeated request itself. The
+     * limit is an eighth of the heap if that is less. Beyond the limit, the proxy forgets the oldest response. A repeat of that
+     * request then reaches your stub.
      */
     @Limit("HTTP links")
     private static final int MOST_BYTES = 64 << 20;

@@ -13,9 +13,10 @@ import java.util.List;
 public final class LedgerRoom {
 
     /**
-     * The entries that {@code check()} can follow in one test: in JMS the messages that wait in queues, and in RocketMQ the stored messages
-     * and their deliveries. Each counts as 700 bytes, and together they may also fill at most a part of the heap: a quarter in JMS, and half
-     * in RocketMQ. Beyond the limit, the brokers serve on, and {@code check()} fails with the reason.
+     * The number of messages that the testkit tracks in one test, so that {@code check()} of JMS or RocketMQ can look for lost
+     * messages. For JMS, it counts the messages that wait in queues. For RocketMQ, it counts the stored messages and their deliveries.
+     * A small heap lowers the limit: each entry counts as 700 bytes, and all entries may fill a quarter of the heap (JMS) or half
+     * (RocketMQ). Beyond the limit, the brokers keep working, but {@code check()} fails and names this reason.
      */
     @Limit("Checks")
     private static final int MOST_ENTRIES = 3_000_000;

@@ -18,7 +18,10 @@ import java.util.stream.LongStream;
 /** Asks a timeline once for all that its page shows. If a part cannot be read, the page has the other parts and a note. */
 final class PageFactsReader {
 
-    /** The operations on the page of a run, around the fault or the most serious finding. A browser needs seconds for more. */
+    /**
+     * The number of client operations that the HTML report of one run shows, because a browser needs seconds for more. Of a longer
+     * run, the report shows the operations around the fault or around the most serious problem.
+     */
     @Limit("Explorations")
     static final int MAX_OPERATIONS = 200_000;
 

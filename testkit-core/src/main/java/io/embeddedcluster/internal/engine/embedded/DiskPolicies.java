@@ -14,8 +14,9 @@ final class DiskPolicies {
     private static final Log LOGGER = Log.of(EmbeddedNodes.class);
 
     /**
-     * The share of the heap that the logs of all brokers may take. Records move into temporary files, but each replica of a batch keeps about 40
-     * bytes in the heap. Beyond this share, producers get {@code KAFKA_STORAGE_ERROR} until records are deleted.
+     * The share of the heap that the logs of all brokers may fill. The records themselves move into temporary files, but each batch
+     * still needs about 40 bytes of the heap on each replica. Beyond the limit, producers get {@code KAFKA_STORAGE_ERROR} until
+     * records are deleted.
      */
     @Limit("Kafka")
     private static final int HEAP_PERCENT = 40;

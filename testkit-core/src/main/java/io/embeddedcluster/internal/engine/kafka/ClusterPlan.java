@@ -52,22 +52,30 @@ public record ClusterPlan(
         int brokerPortBase,
         int quorumPortBase) {
 
-    /** The largest number of brokers in one cluster. */
+    /** The number of brokers in one cluster. A cluster with more brokers does not start. */
     @Limit("Kafka")
     public static final int MAX_BROKERS = 32;
 
     /** The highest node id that the first broker may have. */
     public static final int MAX_FIRST_BROKER_ID = 500;
 
-    /** The largest number of voting quorum nodes in one cluster. */
+    /**
+     * The number of voting ZooKeeper servers in one cluster ({@code quorum}). A cluster with more servers does not start.
+     */
     @Limit("ZooKeeper")
     public static final int MAX_QUORUM = 9;
 
-    /** The largest number of quorum nodes without a vote in one cluster. */
+    /**
+     * The number of observers in one cluster. An observer is a ZooKeeper server without a vote. A cluster with more observers does not
+     * start.
+     */
     @Limit("ZooKeeper")
     public static final int MAX_OBSERVERS = 9;
 
-    /** The largest number of zones: one for each letter. */
+    /**
+     * The number of zones (racks) in one cluster, because each zone has a letter as its name. A cluster with more zones does not
+     * start.
+     */
     @Limit("Kafka")
     public static final int MAX_ZONES = 26;
 

@@ -27,8 +27,9 @@ import java.util.TreeSet;
 public final class AcknowledgementLedger implements PromiseObserver {
 
     /**
-     * The acknowledged batches that {@code cluster.check()} looks for in the logs, or one for each 640 bytes of the heap if these are fewer. The
-     * summary of the check says if the cluster has acknowledged more.
+     * The number of acknowledged batches that the testkit remembers, so that {@code cluster.check()} can verify that none was lost. A
+     * heap below 1.28 GB lowers the limit to one batch for each 640 bytes. Later batches are not checked, and the summary of the check
+     * says so.
      */
     @Limit("Kafka")
     private static final int MOST_BATCHES = 2_000_000;

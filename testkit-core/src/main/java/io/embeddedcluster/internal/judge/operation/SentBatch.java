@@ -18,8 +18,9 @@ import java.util.zip.CRC32C;
 public record SentBatch(ProducerEpoch producer, int baseSequence, int recordCount, long fingerprint, ByteBuffer bytes) {
 
     /**
-     * A Kafka batch whose records a history keeps. If a larger batch is lost, a check of effects has no result. Copies of full batches
-     * would slow a producer down.
+     * The size of a produced Kafka batch that a history copies. Copies of larger batches would slow the producer down. If the brokers
+     * lose a larger batch, the testkit does not know its records. A check that your application has processed each record then gives
+     * no result.
      */
     @Limit("Checks")
     private static final int MAX_KEPT_BYTES = 1_024;

@@ -43,7 +43,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerConfig implements ConfigReader {
 
-    /** The maximum number of partitions that one request may try to create, as in Kafka. */
+    /**
+     * The number of partitions that one request may create, as in Kafka. A request for more partitions gets {@code POLICY_VIOLATION}.
+     */
     @Limit("Kafka")
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 

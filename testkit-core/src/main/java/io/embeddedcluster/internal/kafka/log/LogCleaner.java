@@ -28,8 +28,8 @@ import java.util.function.LongConsumer;
 final class LogCleaner {
 
     /**
-     * The segments that one compaction of a log reads, or a quarter of the heap if this is less. A larger segment is not compacted, and the
-     * journal says so with {@code log-not-cleaned}.
+     * The size of the log segments that one round of compaction reads. The limit is a quarter of the heap if that is less. A single
+     * segment above the limit is never compacted, and the cluster's journal of events gets the entry {@code log-not-cleaned}.
      */
     @Limit("Kafka")
     private static final int MOST_DIRTY_BYTES = 1 << 30;

@@ -28,7 +28,10 @@ public final class WireReader {
      */
     public static final int MAX_STRING_BYTES = Short.MAX_VALUE;
 
-    /** The elements of one array in a request, as in kafka-clients 4.4.0. A longer array closes the connection. */
+    /**
+     * The number of elements of one array in a request, as in kafka-clients 4.4.0. If an array is longer, the broker closes the
+     * connection.
+     */
     @Limit("Kafka")
     public static final int MAX_ARRAY_LENGTH = 1_000_000;
 

@@ -26,8 +26,9 @@ import java.util.function.UnaryOperator;
 public final class WatchedZnode<T> implements ZnodeStore.Listener {
 
     /**
-     * The ACLs of a cluster, which is about 7,500 of them; and likewise its SCRAM credentials, and its quotas. A further change gets
-     * {@code POLICY_VIOLATION}, because each kind lies in one znode.
+     * The total size of the ACLs of a cluster, which is enough for about 7,500 ACLs. The SCRAM credentials and the quotas each have a
+     * limit of the same size, because each of the three is stored in one znode. A change that would exceed the limit gets
+     * {@code POLICY_VIOLATION}.
      */
     @Limit("Kafka")
     private static final int MAX_BYTES = 1_000_000;

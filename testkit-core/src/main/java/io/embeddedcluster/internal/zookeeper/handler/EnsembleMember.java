@@ -31,7 +31,7 @@ public record EnsembleMember(
         boolean isObserver,
         @Nullable String clientAddress) {
 
-    /** The highest number of a server. A {@code reconfig} with a higher number gets BAD_ARGUMENTS. */
+    /** The id of a ZooKeeper server. A {@code reconfig} with a higher id gets {@code BAD_ARGUMENTS}. */
     @Limit("ZooKeeper")
     private static final int MAX_ID = 254;
 

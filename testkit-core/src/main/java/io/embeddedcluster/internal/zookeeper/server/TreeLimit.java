@@ -23,9 +23,10 @@ import java.util.Locale;
 public final class TreeLimit {
 
     /**
-     * The heap that a znode counts on each server, beside six times its path, data and ACL. The znodes of all servers of an ensemble may fill five
-     * eighths of the heap. So three servers in a heap of 512 MB hold about 17 MB of data. Beyond this, a write that adds data gets QUOTA_EXCEEDED,
-     * and the log has a warning. Reads, deletions and the writes of brokers still succeed.
+     * The fixed cost of one znode, with which a server estimates its use of the heap. The server adds six times the size of the
+     * znode's path, data and ACL. All servers together may fill five eighths of the heap, so three servers in a heap of 512 MB hold
+     * about 17 MB of data. Beyond this, a write that adds data gets {@code QUOTA_EXCEEDED}, and the server logs a warning. Reads,
+     * deletions and the writes of Kafka brokers still succeed.
      */
     @Limit("ZooKeeper")
     private static final int ZNODE_BYTES = 600;

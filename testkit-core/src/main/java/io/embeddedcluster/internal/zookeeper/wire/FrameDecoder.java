@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class FrameDecoder {
 
     /**
-     * The length of one request, unless {@code jute.maxbuffer} names another length. A request may never exceed an eighth of the heap. As in
-     * ZooKeeper, the server closes the connection of a longer request, and the session lives on.
+     * The size of one request. The config {@code jute.maxbuffer} changes the limit, up to an eighth of the heap. If a request is
+     * larger, the server closes the connection, as ZooKeeper does. The client's session stays alive.
      */
     @Limit("ZooKeeper")
     public static final int DEFAULT_LIMIT_BYTES = 0xfffff;

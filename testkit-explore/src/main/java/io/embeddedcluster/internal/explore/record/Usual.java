@@ -38,7 +38,10 @@ public record Usual(
         @Nullable List<TestCalls> calls)
         implements Serializable {
 
-    /** The requests and effects of an explored test. With more, a run is so slow that the testkit does not explore the test. */
+    /**
+     * The number of requests and effects in one run of an explored test. An effect is a piece of work that your application reports,
+     * such as a shipped order. With more, the runs would be too slow, so the testkit refuses to explore the test.
+     */
     @Limit("Explorations")
     public static final int MOST_STEPS = 100_000;
 

@@ -44,7 +44,7 @@ final class ArtemisConfiguration {
                     + "|acceptorConfigurations(?!\\.artemis\\.(extraP|p)arams\\.(?!host$|port$|ssl|protocols$)).*");
 
     /**
-     * The part of the heap in which Artemis keeps messages, in place of the 50 % of its release. Further messages wait in pages on its disk.
+     * The share of the heap in which Artemis keeps messages. Artemis's own default is 50 %. Further messages are paged to the disk.
      * The config {@code globalMaxSize} sets another size.
      */
     @Limit("JMS")

@@ -9,9 +9,9 @@ import io.embeddedcluster.internal.config.Limit;
 public final class Bodies {
 
     /**
-     * The part of the heap for the bodies and properties that {@code messages(queue)} returns. ActiveMQ Classic has this part once for all
-     * its queues. Beyond the limit, the method throws an exception. With Artemis, a body of more than a quarter of this part shows only as a
-     * note, also in the history.
+     * The share of the heap that the messages may fill which {@code messages(queue)} reads, with their bodies and properties. With
+     * ActiveMQ Classic, the limit applies to all queues together. Beyond the limit, the method throws an exception. With Artemis, the
+     * method and the history show a note in place of a single body that exceeds a quarter of the limit.
      */
     @Limit("JMS")
     private static final int HEAP_PERCENT = 25;

@@ -46,8 +46,8 @@ public final class ClassicBroker implements Broker {
     private static final int PENDING_MESSAGE_LIMIT = 1_000;
 
     /**
-     * The part of the heap in which ActiveMQ Classic keeps messages, in place of the 70 % of its release. Further messages wait on its disk.
-     * The config {@code systemUsage.memoryUsage.limit} sets another size.
+     * The share of the heap in which ActiveMQ Classic keeps messages. Classic's own default is 70 %. Further messages wait on the
+     * disk. The config {@code systemUsage.memoryUsage.limit} sets another size.
      */
     @Limit("JMS")
     private static final int MEMORY_PERCENT = 25;

@@ -18,8 +18,8 @@ record AmqpValue(long descriptor, @Nullable Object content) {
     static final AmqpValue NULL = new AmqpValue(-1, null);
 
     /**
-     * The levels of the values in a frame of AMQP 1.0, apart from the body of a message. After a deeper frame, the rest of the connection
-     * passes as bytes.
+     * The nesting depth of the values in an AMQP 1.0 frame that the testkit's proxy can decode. The body of a message does not count.
+     * From a deeper frame on, the proxy forwards the connection without decoding it, so no fault can hit a single request.
      */
     @Limit("JMS")
     private static final int MOST_DEPTH = 16;

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Frames extends WaitingBytes {
 
     /**
-     * The size of one frame that the link in front of a broker reads. It may also fill at most an eighth of the heap. A larger frame and the
-     * rest of its connection pass as bytes, so faults for requests cannot act there.
+     * The size of one frame that the testkit's proxy in front of a broker can decode. The limit is an eighth of the heap if that is
+     * less. From a larger frame on, the proxy forwards the connection without decoding it, so no fault can hit a single request.
      */
     @Limit("JMS")
     private static final int MOST_FRAME_BYTES = 128 << 20;

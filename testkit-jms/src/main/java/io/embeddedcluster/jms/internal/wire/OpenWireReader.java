@@ -22,7 +22,10 @@ final class OpenWireReader {
     private static final int LEAST_VERSION = 9;
     private static final int MOST_VERSION = 12;
 
-    /** The levels of the structures in a command of OpenWire. After a deeper command, the rest of the connection passes as bytes. */
+    /**
+     * The nesting depth of the structures in an OpenWire command that the testkit's proxy can decode. From a deeper command on, the
+     * proxy forwards the connection without decoding it, so no fault can hit a single request.
+     */
     @Limit("JMS")
     private static final int MOST_DEPTH = 16;
 

@@ -31,7 +31,10 @@ final class Stomp implements Protocol {
             "COMMIT", RequestKind.COMMIT,
             "ABORT", RequestKind.ROLLBACK);
 
-    /** The size of the headers of a frame of STOMP. After larger headers, the rest of the connection passes as bytes. */
+    /**
+     * The size of the headers of a STOMP frame that the testkit's proxy can decode. From larger headers on, the proxy forwards the
+     * connection without decoding it, so no fault can hit a single request.
+     */
     @Limit("JMS")
     private static final int MOST_HEAD_BYTES = 1 << 16;
 

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class Publishing {
 
     /**
-     * The messages of one transaction, each with 400 bytes beside its body. They may also fill at most an eighth of the heap. A node closes
-     * the channel of a larger transaction.
+     * The total size of the messages in one transaction. Each message counts as its body plus 400 bytes. The limit is an eighth of the
+     * heap if that is less. If a transaction grows larger, the node closes the channel.
      */
     @Limit("RabbitMQ")
     private static final int MOST_TRANSACTION_BYTES = 1 << 30;

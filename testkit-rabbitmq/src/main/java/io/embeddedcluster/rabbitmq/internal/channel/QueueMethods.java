@@ -41,8 +41,8 @@ final class QueueMethods {
     private static final Duration DELETE_PATIENCE = Duration.ofSeconds(5);
 
     /**
-     * The queues of a cluster. Each counts as 6 KB on each node, and together they may also fill at most five eighths of the heap.
-     * A node refuses to declare a further queue.
+     * The number of queues in one cluster. A small heap lowers the limit: each queue counts as 6 KB on each node, and all queues may
+     * fill five eighths of the heap. At the limit, a node refuses to declare a further queue.
      */
     @Limit("RabbitMQ")
     private static final int MOST_QUEUES = 1_000_000;

@@ -14,7 +14,7 @@ import java.util.Base64;
  */
 public final class Ids {
 
-    /** The nodes of a cluster. The builder refuses a higher number. */
+    /** The number of nodes in one cluster. The builder refuses a higher number. */
     @Limit("RabbitMQ")
     public static final int MOST_NODES = 7;
 

@@ -34,7 +34,10 @@ public final class MetadataStore implements StateMachine {
     /** The name of the Raft group. */
     public static final String GROUP = "metadata";
 
-    /** The declarations and deletions that wait at one node for a majority. The node drops a further change, so its client meets its timeout. */
+    /**
+     * The number of declarations and deletions that can wait at one node while the cluster has no majority. The node drops a further
+     * request without an answer, so the client's call times out.
+     */
     @Limit("RabbitMQ")
     private static final int MOST_OPEN_CHANGES = 10_000;
 

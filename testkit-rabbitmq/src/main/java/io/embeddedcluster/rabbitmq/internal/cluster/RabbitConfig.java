@@ -49,8 +49,8 @@ public final class RabbitConfig {
     private static final int MOST_INT16 = 65_535;
 
     /**
-     * The highest value of {@code max_message_size}, whose default is 16 MiB in RabbitMQ 4. A body may also fill at most a twelfth of the
-     * heap. A node closes the channel of a client that sends a larger body.
+     * The highest value that {@code max_message_size} can have. Its default in RabbitMQ 4 is 16 MiB. The limit is a twelfth of the
+     * heap if that is less. If a client sends a larger body, the node closes the channel.
      */
     @Limit("RabbitMQ")
     private static final int MOST_MESSAGE_BYTES = 64 << 20;

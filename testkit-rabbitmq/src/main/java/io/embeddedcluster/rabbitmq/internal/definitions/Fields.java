@@ -31,13 +31,15 @@ public record Fields(JsonObject json) {
     private static final Pattern POSITION = Pattern.compile("line \\d+ column \\d+");
     private static final int MOST_SHOWN_CHARS = 80;
 
-    /** The levels of objects and lists in a definitions file, or in a request to the management API. A node refuses deeper JSON. */
+    /**
+     * The nesting depth of the JSON in a definitions file, or in a request to the management API. A node refuses deeper JSON.
+     */
     @Limit("RabbitMQ")
     private static final int MOST_JSON_LEVELS = 100;
 
     /**
-     * The names and values in a definitions file, or in a request to the management API. Each counts as 100 bytes, and together they may also
-     * fill at most a quarter of the heap. A node refuses larger JSON.
+     * The number of JSON names and values in a definitions file, or in a request to the management API. A small heap lowers the limit:
+     * each name or value counts as 100 bytes, and together they may fill a quarter of the heap. A node refuses larger JSON.
      */
     @Limit("RabbitMQ")
     private static final int MOST_JSON_VALUES = 10_000_000;

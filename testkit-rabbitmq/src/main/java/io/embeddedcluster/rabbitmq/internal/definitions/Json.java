@@ -19,8 +19,8 @@ import java.util.Map;
 public final class Json {
 
     /**
-     * The levels of arguments, headers and policies in a definitions file, or in a request to the management API. A node refuses a deeper
-     * value.
+     * The nesting depth of one argument, header or policy in a definitions file, or in a request to the management API. A node refuses
+     * a deeper value.
      */
     @Limit("RabbitMQ")
     private static final int MOST_LEVELS = 16;

@@ -20,8 +20,8 @@ public final class InputFile {
     private static final String CLASS_PATH = "classpath:";
 
     /**
-     * The size of a definitions file or of a {@code rabbitmq.conf}. The file may also fill at most a sixteenth of the heap. The start
-     * refuses a larger file.
+     * The size of a definitions file or of a {@code rabbitmq.conf}. The limit is a sixteenth of the heap if that is less. With a
+     * larger file, the cluster does not start.
      */
     @Limit("RabbitMQ")
     private static final int MOST_FILE_BYTES = 256 << 20;

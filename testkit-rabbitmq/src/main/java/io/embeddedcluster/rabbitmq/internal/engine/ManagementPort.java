@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 final class ManagementPort implements AutoCloseable {
 
     /**
-     * The size of the body of a request to the management API, which refuses a larger body. This is RabbitMQ's default of {@code
-     * management.http.max_body_size}.
+     * The size of the body of a request to the management API, as with RabbitMQ's default of {@code management.http.max_body_size}. A
+     * node refuses a larger body.
      */
     @Limit("RabbitMQ")
     private static final int MOST_BODY_BYTES = 10_000_000;

@@ -23,7 +23,9 @@ record Listing(Map<String, String> query) {
 
     private static final int DEFAULT_PAGE_SIZE = 100;
 
-    /** The entries of one page of the management API. As in RabbitMQ, a node refuses a higher {@code page_size}. */
+    /**
+     * The number of entries on one page of a list in the management API. As in RabbitMQ, a node refuses a higher {@code page_size}.
+     */
     @Limit("RabbitMQ")
     private static final int MOST_PAGE_SIZE = 500;
 

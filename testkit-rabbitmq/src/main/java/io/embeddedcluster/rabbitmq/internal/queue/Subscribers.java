@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class Subscribers {
 
     /**
-     * The unacknowledged messages of a consumer of a quorum queue that has set no prefetch count. As in RabbitMQ, further messages wait in
-     * the queue.
+     * The number of unacknowledged messages that a quorum queue gives to a consumer without a prefetch count. As in RabbitMQ, further
+     * messages wait in the queue.
      */
     @Limit("RabbitMQ")
     private static final int MOST_QUORUM_PREFETCH = 2_000;

@@ -6,7 +6,10 @@ import java.util.Arrays;
 /** An error that closes a channel or a connection. AMQP calls this an exception, and it ends the method that has caused it. */
 public final class AmqpException extends RuntimeException {
 
-    /** The size of a name or of a routing key, which is a short string of AMQP. A client or a node refuses a longer text. */
+    /**
+     * The size of a name, such as the name of a queue, or of a routing key. AMQP allows no more, so the client or the node refuses a
+     * longer text.
+     */
     @Limit("RabbitMQ")
     public static final int MOST_TEXT_BYTES = 255;
 

@@ -13,8 +13,8 @@ import java.util.function.Function;
 public final class FieldReader {
 
     /**
-     * The levels of tables and arrays in the headers of a message, or in arguments. A node ends the connection of a client that sends a
-     * deeper value.
+     * The nesting depth of the tables and arrays in the headers of a message, or in arguments. If a client sends a deeper value, the
+     * node closes the connection.
      */
     @Limit("RabbitMQ")
     private static final int MOST_LEVELS = 200;

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  */
 public final class RedisFindings {
 
-    /** How many lost writes the history shows, and how many other anomalies. It leaves out the others. */
+    /**
+     * The number of lost writes that a history reports. It also reports at most this number of other broken guarantees, such as
+     * replicas that differ from their master. The history leaves out the rest.
+     */
     @Limit("Redis")
     private static final int MAX_OF_A_KIND = 100;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The configuration of one server. A server knows only parameters that have an effect, and parameters that only tune the process of Redis. */
 public final class Settings {
 
-    /** The largest value of the config {@code databases}. With a larger value, the servers do not start. */
+    /** The value of the config {@code databases}. With a larger value, the servers do not start. */
     @Limit("Redis")
     private static final int MOST_DATABASES = 1_024;
 

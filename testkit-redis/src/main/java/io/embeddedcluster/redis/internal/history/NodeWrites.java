@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class NodeWrites {
 
     /**
-     * How many acknowledged writes of one server the check compares with the data. The servers forget older writes, and also if the written keys fill an
-     * eighth of the heap. The result of the check then says so.
+     * The number of acknowledged writes that the testkit remembers for each server, so that {@code redis.check()} can look for lost
+     * writes. The limit is lower if their keys fill an eighth of the heap. Older writes are not checked, and the result of the check
+     * says so.
      */
     @Limit("Redis")
     public static final int CAPACITY = 100_000;

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class WriteLedger {
 
-    /** How many evicted keys the history shows. It forgets older evictions. */
+    /** The number of evicted keys that a history reports. It forgets older evictions. */
     @Limit("Redis")
     private static final int MOST_EVICTIONS = 100;
 

@@ -24,9 +24,9 @@ import java.util.stream.LongStream;
 final class HeapGuard {
 
     /**
-     * The share of the heap for the keys of all servers of a cluster, with the copies on the replicas. A key with a value of 100 bytes needs about 220
-     * bytes on each server. Beyond the limit, a command that can add data gets the error {@code OOM}, whatever the {@code maxmemory-policy} is.
-     * Clients can still read and delete keys.
+     * The share of the heap that the keys and values of all servers of a cluster may fill, including the copies on the replicas. A key
+     * with a value of 100 bytes needs about 220 bytes on each server. Beyond the limit, a command that can add data gets the error
+     * {@code OOM}, whatever the {@code maxmemory-policy} is. Clients can still read and delete keys.
      */
     @Limit("Redis")
     private static final int DATA_PERCENT = 45;

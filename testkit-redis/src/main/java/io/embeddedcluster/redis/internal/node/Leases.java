@@ -16,7 +16,10 @@ final class Leases {
     /** A long absence of a client outlasts keys with this lifetime, such as locks. */
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
-    /** For how many changed keys a server remembers the client. A fault that lets the locks of an absent client expire misses older keys. */
+    /**
+     * The number of recently changed keys for which a server remembers the client that has written them. A fault uses this to let the
+     * locks of a paused or dead client expire at once. The fault does not affect older keys.
+     */
     @Limit("Redis")
     private static final int MOST_KEYS = 10_000;
 

@@ -15,7 +15,10 @@ import java.util.TreeSet;
 /** The lists and streams that clients of any server have used as queues since the history began. Threading: any thread. */
 public final class QueueRecording {
 
-    /** How many elements that {@code LMOVE} has moved can wait for their acknowledgement. With more, the history misses that of the oldest element. */
+    /**
+     * The number of unfinished jobs that a history can follow after {@code LMOVE} has moved them to a processing list. With more, the
+     * history forgets the queue that the oldest job came from, and does not record the acknowledgement of this job.
+     */
     @Limit("Redis")
     private static final int MOST_MOVED = 100_000;
 

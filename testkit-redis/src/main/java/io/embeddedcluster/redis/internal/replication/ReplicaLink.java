@@ -20,8 +20,8 @@ import java.util.Queue;
 final class ReplicaLink implements StreamHandler {
 
     /**
-     * The writes that wait for a replica which does not confirm them. The limit is at most an eighth of the heap. Beyond it, the master ends the
-     * connection, and the replica later copies all data again.
+     * The size of the writes that a master buffers for a replica that does not confirm them. The limit is an eighth of the heap if
+     * that is less. Beyond the limit, the master disconnects the replica, which later copies all data again.
      */
     @Limit("Redis")
     private static final int REAL_WAITING_BYTES = 256 << 20;

@@ -8,9 +8,11 @@ import java.util.stream.Stream;
 public final class HeapMeter {
 
     /**
-     * The size of one request, transaction, string or reply, and of the writes of one script or a value that it passes on. The limit is at most an
-     * eighth of the heap. Each argument counts about 40 bytes more than its length, and each element of a reply 16. Beyond the limit, the client gets
-     * the error {@code OOM}, and its connection stays open. A pop or an {@code XREADGROUP} whose reply would be too long changes nothing. A script whose reply is too long has run.
+     * The size of one request, one transaction, one string or one reply. It also limits all writes of one script, and each value that
+     * a script passes on. The limit is an eighth of the heap if that is less. Each argument counts as its length plus about 40 bytes,
+     * and each element of a reply as its length plus 16 bytes. Beyond the limit, the client gets the error {@code OOM}, and its
+     * connection stays open. If the reply of a pop or of {@code XREADGROUP} would be too large, the command changes nothing. But a
+     * script whose reply is too large has already run.
      */
     @Limit("Redis")
     private static final int REAL_BYTES = 1 << 30;

@@ -12,11 +12,17 @@ import java.util.function.LongSupplier;
 /** Cuts the bytes of a connection into requests. A request is an array of arguments, or a line of text that a person has typed. */
 public final class RequestReader {
 
-    /** The length of a request that is a line of text, as in Redis. Beyond it, the client gets a protocol error, and the connection ends. */
+    /**
+     * The size of an inline command, which is a request in one line of plain text. As in Redis, a longer line gets a protocol error,
+     * and the server closes the connection.
+     */
     @Limit("Redis")
     private static final int MOST_LINE_BYTES = 64 << 10;
 
-    /** The length of one argument, as in Redis. Beyond it, the client gets a protocol error, and the connection ends. */
+    /**
+     * The size of one argument of a command. As in Redis, a longer argument gets a protocol error, and the server closes the
+     * connection.
+     */
     @Limit("Redis")
     private static final long MOST_BULK_BYTES = 512L << 20;
 

@@ -21,7 +21,9 @@ import java.util.Set;
 /** Creates, changes, describes and deletes topics. */
 public final class TopicRequests {
 
-    /** The queues of one topic in one group of brokers. The builder and the brokers refuse a higher number. */
+    /**
+     * The number of queues that one topic has in one broker group. The builder and the brokers refuse a higher number.
+     */
     @Limit("RocketMQ")
     public static final int MOST_QUEUES = 1024;
 

@@ -31,8 +31,8 @@ public final class MessageText {
     private static final int LABEL_BYTES = 40;
 
     /**
-     * The size to which the history and {@code messages(topic)} unpack a compressed body. It may also fill at most 1/32 of the heap. They
-     * show only this beginning of a larger body; consumers get all of it.
+     * The size up to which the testkit decompresses the body of a message for {@code messages(topic)} and for a history. The limit is
+     * 1/32 of the heap if that is less. The testkit shows only the beginning of a larger body. Consumers still get the whole body.
      */
     @Limit("RocketMQ")
     private static final int MOST_INFLATED_BYTES = 64 << 20;

@@ -13,8 +13,8 @@ import java.util.List;
 public final class TopicBodies {
 
     /**
-     * The bodies that {@code messages(topic)} returns, each with 80 bytes beside its characters. They may also fill at most a quarter of the
-     * heap. Beyond the limit, the method throws an exception.
+     * The total size of the bodies that {@code messages(topic)} returns. Each body counts as its characters plus 80 bytes. The limit
+     * is a quarter of the heap if that is less. Beyond the limit, the method throws an exception.
      */
     @Limit("RocketMQ")
     private static final int MOST_BODIES_BYTES = 1 << 30;

@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  */
 public final class SqlParser {
 
-    /** The terms of an SQL92 filter, which also limit its nesting. A broker treats a larger filter as a filter that it cannot parse. */
+    /**
+     * The number of terms in an SQL92 filter, and so also its nesting depth. A broker treats a larger filter like a filter with a
+     * syntax error.
+     */
     @Limit("RocketMQ")
     private static final int MOST_TERMS = 500;
 

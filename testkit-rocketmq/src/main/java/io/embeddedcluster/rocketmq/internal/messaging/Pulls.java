@@ -24,7 +24,9 @@ final class Pulls {
     private static final int COMMITS_OFFSET = 1;
     private static final int MAY_WAIT = 2;
 
-    /** The pulls that wait at one broker for a message. A further pull gets its answer at once. */
+    /**
+     * The number of pull requests that can wait for a message at one broker (long polling). The broker answers a further pull at once.
+     */
     @Limit("RocketMQ")
     private static final int MOST_WAITING = 100_000;
 

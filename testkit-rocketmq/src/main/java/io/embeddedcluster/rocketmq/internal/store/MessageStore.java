@@ -38,9 +38,9 @@ public final class MessageStore {
     private static final int END_MARK_BYTES = 8;
 
     /**
-     * The messages in the log of one broker, with expired messages. Their bytes move into temporary files, but each counts as 32 bytes of
-     * the heap on each broker. Together they may also fill at most a quarter of the heap. Beyond the limit, the broker refuses sends as if its
-     * disk were full, and logs the reason.
+     * The number of messages in the log of one broker, including expired messages. A small heap lowers the limit: each message needs
+     * 32 bytes of the heap on each broker, and all messages may fill a quarter of the heap. The messages themselves move into
+     * temporary files. Beyond the limit, the broker refuses sends as if its disk were full, and logs the reason.
      */
     @Limit("RocketMQ")
     private static final int MOST_MESSAGES = 1_000_000_000;

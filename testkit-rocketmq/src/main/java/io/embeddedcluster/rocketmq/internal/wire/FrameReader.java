@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class FrameReader {
 
     /**
-     * The size of one request, with the field for its length. As in RocketMQ, a node ends the connection of a client that sends a larger
-     * request.
+     * The size of one request, including its length field. As in RocketMQ, a node closes the connection of a client that sends a
+     * larger request.
      */
     @Limit("RocketMQ")
     private static final int MOST_BYTES = 16 << 20;

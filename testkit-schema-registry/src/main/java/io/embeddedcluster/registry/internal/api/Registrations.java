@@ -26,7 +26,10 @@ record Registrations(Subjects subjects, Settings settings) {
     private static final int LATEST = -1;
     private static final Pattern INVALID_SUBJECT = Pattern.compile("\\p{Cntrl}|^__(GLOBAL|EMPTY)$");
 
-    /** The share of the heap that the texts of all versions in a registry may have. A further version gets the error 42209. */
+    /**
+     * The share of the heap that the texts of all schema versions in a registry may fill. Beyond the limit, the registration of a
+     * further version gets the error 42209.
+     */
     @Limit("Schema registry")
     private static final int MOST_STORED_HEAP_PERCENT = 5;
 

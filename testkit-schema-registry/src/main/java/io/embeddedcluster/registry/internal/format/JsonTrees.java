@@ -12,7 +12,7 @@ import io.embeddedcluster.internal.config.Limit;
 /** Reads and writes JSON without a change of its numbers. */
 public final class JsonTrees {
 
-    /** The levels of objects and arrays in the text of an Avro schema or a JSON Schema. A deeper schema gets the error 42201. */
+    /** The nesting depth of the JSON text of an Avro schema or a JSON Schema. A deeper schema gets the error 42201. */
     @Limit("Schema registry")
     private static final int MOST_JSON_LEVELS = 1_000;
 

@@ -6,7 +6,10 @@ import io.embeddedcluster.registry.internal.bridge.RegistryException;
 /** Limits the names of types. A parser copies such a name into the name of each part inside of the type. */
 public final class NameLimit {
 
-    /** The name or namespace of an Avro type, and the full name of a Protobuf type. A schema with a longer name gets the error 42201. */
+    /**
+     * The number of characters in the name or namespace of an Avro type, or in the full name of a Protobuf type. A schema with a
+     * longer name gets the error 42201.
+     */
     @Limit("Schema registry")
     private static final int MOST_NAME_CHARACTERS = 500;
 

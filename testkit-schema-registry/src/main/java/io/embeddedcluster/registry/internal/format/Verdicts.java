@@ -21,13 +21,16 @@ import java.util.function.BiFunction;
 public final class Verdicts<S> {
 
     /**
-     * The steps of one comparison of two Avro schemas or two JSON Schemas. A step compares a part of one schema with a part of the other schema. A longer
-     * comparison gets the status 501.
+     * The number of steps in one compatibility check of two Avro schemas or two JSON Schemas. A step compares a part of the old schema
+     * with a part of the new schema. If the check needs more steps, the request gets the HTTP status 501.
      */
     @Limit("Schema registry")
     private static final int MOST_COMPARISON_STEPS = 500_000;
 
-    /** The levels of parts inside of parts, also along references, in one comparison of two Avro schemas or two JSON Schemas. A deeper comparison gets the status 501. */
+    /**
+     * The depth to which a compatibility check follows nested and referenced types in two Avro schemas or two JSON Schemas. If the
+     * types go deeper, the request gets the HTTP status 501.
+     */
     @Limit("Schema registry")
     private static final int MOST_COMPARED_LEVELS = 2_000;
 

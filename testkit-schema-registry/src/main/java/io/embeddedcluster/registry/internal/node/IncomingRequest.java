@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Collects the bytes of one HTTP request. Each method throws a {@link RegistryException} for a request that the registry refuses. */
 final class IncomingRequest {
 
-    /** The body of a request. A larger body gets the status 413. */
+    /** The size of the body of a request to the registry. A larger body gets the HTTP status 413. */
     @Limit("Schema registry")
     static final int MOST_BODY_BYTES = 4 << 20;
 

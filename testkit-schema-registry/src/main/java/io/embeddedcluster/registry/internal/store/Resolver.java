@@ -15,13 +15,16 @@ import java.util.function.Function;
 /** Parses schemas with all that they refer to. It parses each version once for each schema, and keeps no parsed schema afterwards. */
 public final class Resolver {
 
-    /** The references that lead from a schema to another schema, one after the other. A longer chain gets the status 501. */
+    /**
+     * The length of a chain of references, in which a schema refers to a second schema, the second to a third, and so on. A longer
+     * chain gets the HTTP status 501.
+     */
     @Limit("Schema registry")
     private static final int MOST_REFERENCES_IN_A_CHAIN = 100;
 
     /**
-     * The text of a schema together with the texts of all schemas that it refers to. A larger schema gets the error 42209. A single schema must also fit {@code
-     * max.message.bytes} of the topic {@code _schemas}, which is about 1 MiB.
+     * The size of a schema's text together with the texts of all schemas that it refers to. A larger schema gets the error 42209. A
+     * single schema must also fit into {@code max.message.bytes} of the topic {@code _schemas}, which is about 1 MiB.
      */
     @Limit("Schema registry")
     private static final int MOST_SCHEMA_BYTES = 2 << 20;

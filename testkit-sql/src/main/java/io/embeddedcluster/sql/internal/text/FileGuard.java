@@ -31,8 +31,9 @@ public final class FileGuard {
     private static final Set<String> END = Set.of(";");
 
     /**
-     * The levels of SQL inside of strings, as in an {@code EXECUTE} inside of a {@code DO}, that the testkit's own PostgreSQL searches for
-     * paths and programs. It refuses deeper SQL that has a word such as {@code COPY}.
+     * The nesting depth of SQL inside of strings, as in an {@code EXECUTE} inside of a {@code DO}. If PostgreSQL runs without Docker,
+     * the testkit searches such SQL for access to your files. It refuses a statement that is nested deeper and contains a word such as
+     * {@code COPY}.
      */
     @Limit("SQL links")
     private static final int MOST_LEVELS = 8;

@@ -11,8 +11,8 @@ import java.util.List;
 public record SqlScanner(boolean isMySql, boolean hasBackslashEscapes) {
 
     /**
-     * The words and signs of one statement in which the link looks for the verb, the table and the locks. The server still gets the whole
-     * statement.
+     * The number of tokens (words and symbols) that the testkit's proxy reads of one statement, to learn its verb, its table and its
+     * locks. The proxy ignores later tokens, but the database still gets the whole statement.
      */
     @Limit("SQL links")
     private static final int MOST_TOKENS = 20_000;

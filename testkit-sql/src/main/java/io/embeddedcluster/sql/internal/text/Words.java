@@ -19,8 +19,9 @@ record Words(List<Word> all) {
     static final String STRING = "'";
 
     /**
-     * The words and signs of one statement that the testkit's own PostgreSQL searches for paths and programs. It refuses a longer statement
-     * that has a word such as {@code COPY} or {@code OPTIONS}. A statement that only reads or writes rows has no such limit.
+     * The number of tokens (words and symbols) of one statement that the testkit searches for access to your files, if PostgreSQL runs
+     * without Docker. The testkit refuses a longer statement that contains a word such as {@code COPY} or {@code OPTIONS}. A statement
+     * that only reads or writes rows has no such limit.
      */
     @Limit("SQL links")
     private static final int MOST_WORDS = 500_000;

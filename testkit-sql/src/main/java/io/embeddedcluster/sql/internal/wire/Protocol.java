@@ -18,13 +18,16 @@ import org.jspecify.annotations.Nullable;
 public interface Protocol {
 
     /**
-     * The size of one request, such as a statement with its values, and of one row of an answer. A request may also fill at most an eighth of
-     * the heap, and a row a quarter. Beyond the limit, the link ends the connection, and logs the reason.
+     * The size of one request, such as a statement with its values, and of one row of a result. A small heap lowers the limit to an
+     * eighth of the heap for a request, and to a quarter for a row. Beyond the limit, the testkit's proxy closes the connection, and
+     * logs the reason.
      */
     @Limit("SQL links")
     int MOST_BYTES = 128 << 20;
 
-    /** The prepared statements of one connection. Beyond the limit, the link ends the connection, and logs the reason. */
+    /**
+     * The number of prepared statements on one connection. With more, the testkit's proxy closes the connection, and logs the reason.
+     */
     @Limit("SQL links")
     int MOST_PREPARED = 100_000;
 

@@ -27,8 +27,8 @@ import java.util.Queue;
 final class Direction implements StreamHandler, ZmtpReader.Parts {
 
     /**
-     * The messages of one direction of a connection that faults delay at the same time. They may also have at most the size of the largest
-     * message. Beyond the limit, the sender waits.
+     * The number of messages that faults can delay at the same time, in one direction of a connection. Their total size has the same
+     * limit as the size of one message. Beyond either limit, the testkit's proxy stops reading, so the sender must wait.
      */
     @Limit("ZeroMQ")
     private static final int MAX_DELAYED_COUNT = 10_000;

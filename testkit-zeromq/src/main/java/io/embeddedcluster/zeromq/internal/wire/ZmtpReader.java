@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ZmtpReader {
 
     /**
-     * The size of one message that the link reads, with 64 bytes for each frame. It may also fill at most 1/32 of the heap. A larger message
-     * and the rest of its connection pass as bytes, so the link cannot count or disturb their messages.
+     * The size of one message that the testkit's proxy can decode. Each frame counts as its data plus 64 bytes. The limit is 1/32 of
+     * the heap if that is less. From a larger message on, the proxy forwards the connection without decoding it, so it cannot count or
+     * disturb single messages.
      */
     @Limit("ZeroMQ")
     private static final int MOST_MESSAGE_BYTES = 64 << 20;

@@ -24,8 +24,9 @@ public final class WorkerPool {
     private static final long OVERHEAD_BYTES = 400L << 20;
 
     /**
-     * The workers that an exploration starts by default. Each further worker must become warm first, which does not pay for a hundred
-     * cases.
+     * The number of extra JVMs (workers) that an exploration starts by default, even if the machine has more cores. Each JVM must warm
+     * up first, so more JVMs do not speed up a usual exploration. The setting {@code embeddedcluster.explore.workers} chooses another
+     * number.
      */
     @Limit("Explorations")
     private static final int MOST_WORKERS = 16;

@@ -18,7 +18,10 @@ final class JsonLibrary {
     /** Stands for {@code null} in a table, which cannot contain nil. */
     static final Object NULL = new Object();
 
-    /** How deep {@code cjson} in a script can nest arrays and objects, as in Redis. Beyond it, the script gets an error. */
+    /**
+     * The nesting depth of the arrays and objects that {@code cjson} handles in a Lua script, as in Redis. With deeper JSON, the
+     * script gets an error.
+     */
     @Limit("Redis")
     static final int MOST_LEVELS = 1_000;
 

@@ -33,7 +33,10 @@ final class LuaState implements AutoCloseable {
     /** Keeps all results. */
     private static final int ALL = -1;
 
-    /** How many values a function of {@code cmsgpack} or {@code struct} can give a script. With more, the script gets the error "stack overflow". */
+    /**
+     * The number of values that a function of {@code cmsgpack} or {@code struct} can return to a Lua script. With more values, the
+     * script gets the error "stack overflow".
+     */
     @Limit("Redis")
     static final int MOST_RESULTS = 7_900;
 

@@ -15,7 +15,10 @@ final class LuaValues {
 
     private static final int ELEMENT_HEAP_BYTES = 64;
 
-    /** How deep the arrays in the reply of a script can be nested. A deeper array becomes the error "reached lua stack limit". */
+    /**
+     * The nesting depth of the arrays that a Lua script returns. In place of a deeper array, the client gets the error "reached lua
+     * stack limit".
+     */
     @Limit("Redis")
     private static final int MOST_LEVELS = 1_000;
 

@@ -16,7 +16,10 @@ import java.util.List;
  */
 final class MessagePackLibrary {
 
-    /** How deep {@code cmsgpack.unpack} in a script can nest tables. Beyond it, the script gets the error "stack overflow". */
+    /**
+     * The nesting depth of the tables that {@code cmsgpack.unpack} decodes in a Lua script. With deeper data, the script gets the
+     * error "stack overflow".
+     */
     @Limit("Redis")
     private static final int MOST_LEVELS = 1_000;
 

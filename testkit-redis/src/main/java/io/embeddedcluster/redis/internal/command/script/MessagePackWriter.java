@@ -9,7 +9,10 @@ import java.util.Map;
 /** Writes values in the shortest form that MessagePack has for them. */
 final class MessagePackWriter {
 
-    /** How deep {@code cmsgpack.pack} in a script follows nested tables, as in Redis. A deeper table becomes nil. */
+    /**
+     * The nesting depth of the tables that {@code cmsgpack.pack} encodes in a Lua script, as in Redis. A deeper table is encoded as
+     * nil.
+     */
     @Limit("Redis")
     private static final int MOST_LEVELS = 16;
 

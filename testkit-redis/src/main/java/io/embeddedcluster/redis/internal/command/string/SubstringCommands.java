@@ -19,7 +19,10 @@ import java.util.Optional;
 /** The commands that read or change a part of a string. */
 public final class SubstringCommands {
 
-    /** The longest string, as in Redis with the default of {@code proto-max-bulk-len}. A command that would make a longer string gets an error. */
+    /**
+     * The size of one string value, as in Redis with the default of {@code proto-max-bulk-len}. A command that would make a longer
+     * string gets an error.
+     */
     @Limit("Redis")
     static final long MOST_BYTES = 512L << 20;
 

@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 public final class HttpReader {
 
     /**
-     * The size of the first line of a request or an answer, and of its headers. After a larger head, the rest of the connection passes as
-     * bytes.
+     * The size of the first line, and of the headers, of an HTTP request or response that the testkit's proxy can decode. From larger
+     * headers on, the proxy forwards the connection without decoding it, so no fault can hit a single request.
      */
     @Limit("HTTP links")
     private static final int MOST_HEAD_BYTES = 256 << 10;

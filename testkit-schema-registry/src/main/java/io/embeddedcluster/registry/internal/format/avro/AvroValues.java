@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class AvroValues {
 
-    /** The values in an Avro record, beyond one value for each of its bytes. The testkit shows a record with more values as bytes. */
+    /**
+     * The number of values that the testkit decodes to show an Avro record as text, in addition to one value for each byte of the
+     * record. Only values that take no bytes, such as the nulls in a huge array, can reach this limit. The testkit shows a record with
+     * more values as bytes.
+     */
     @Limit("Schema registry")
     private static final int MOST_VALUES_WITHOUT_BYTES = 100_000;
 

@@ -12,15 +12,18 @@ import java.util.regex.Pattern;
 /** Counts the parts of one file before the library links them. A linked part needs about a hundred times the heap of its text. */
 final class ProtoLimits {
 
-    /** The levels of nested messages in a Protobuf schema. A deeper schema gets the error 42201. */
+    /** The nesting depth of the messages in a Protobuf schema. A deeper schema gets the error 42201. */
     @Limit("Schema registry")
     private static final int MOST_NESTED_MESSAGES = 64;
 
-    /** The types, fields, constants, services and methods in one Protobuf file. A map counts four times. A larger file gets the error 42209. */
+    /**
+     * The total number of types, fields, constants, services and methods in one Protobuf file. A map field counts four times. A larger
+     * file gets the error 42209.
+     */
     @Limit("Schema registry")
     private static final int MOST_DECLARATIONS = 50_000;
 
-    /** The messages, enums and services in one Protobuf file. A larger file gets the error 42209. */
+    /** The total number of messages, enums and services in one Protobuf file. A larger file gets the error 42209. */
     @Limit("Schema registry")
     private static final int MOST_TYPES = 5_000;
 
