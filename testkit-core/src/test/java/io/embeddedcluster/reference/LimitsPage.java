@@ -81,7 +81,7 @@ final class LimitsPage {
     private void add(Element element) {
         Limit limit = element.getAnnotation(Limit.class);
         if (limit != null && element instanceof VariableElement constant) {
-            tables.computeIfAbsent(limit.value(), heading -> new Table("Limit", "Of what"))
+            tables.computeIfAbsent(limit.value(), heading -> new Table("Limit", "What is limited, and what happens beyond the limit"))
                     .row(
                             amount(constant),
                             SourceDocumentation.markdown(
@@ -109,7 +109,8 @@ final class LimitsPage {
         StringBuilder text = new StringBuilder("""
                 # Limits of size, nesting and count
 
-                The servers share their heap with your test. Beyond a limit, a server refuses quickly, and goes on serving.
+                The testkit's servers run in the JVM of your test, and share its heap. These limits keep a large input from filling this heap or stalling the test.
+                A server that refuses an input keeps running. "The heap" is the maximum heap of the JVM, which `-Xmx` sets.
                 The limits of the real servers apply too, such as Kafka's `message.max.bytes`.
                 """);
         tables.forEach((heading, table) ->

@@ -155,55 +155,56 @@ class ReferenceTest {
                 %s
                 ## ZooKeeper's operations
 
-                Quorum nodes are the ZooKeeper servers of the testkit.
-                They serve these requests.
+                The testkit's ZooKeeper servers serve these requests.
 
                 %s
                 ## Configs of topics
 
-                Set them with `@Topic(config = …)`, with `topicDefaults`, or with Kafka's `Admin`.
+                Set these configs with `@Topic(config = …)`, with `topicDefaults` in `@EmbeddedCluster`, or with Kafka's `Admin`.
 
                 %s
                 ## Configs of groups
 
-                Set them with Kafka's `Admin`.
+                Set these configs for a single group with `Admin.incrementalAlterConfigs`.
                 The defaults come from the configs of the brokers.
 
                 %s
                 ## Configs of brokers
 
-                Set them with `brokerConfig`.
+                Set these configs with `brokerConfig` in `@EmbeddedCluster`.
                 Kafka's [other configs](#other-configs-of-brokers) have no effect, or are refused.
                 Brokers also show the configs of their [listeners](kafka.md#several-listeners), which a test cannot set.
 
                 %s
                 ### Other configs of brokers
 
-                These are all other configs of Kafka 3.9 and 4.4, so you can paste your `server.properties`. One error names all lines that you must delete.
-                The values in brackets are regular expressions, which are accepted because they change nothing.
-                A config with the prefix `listener.name.` is not supported. The testkit takes each other name for a typing error.
+                The testkit knows all broker configs of Kafka 3.9 and 4.4, so you can paste your `server.properties`. The table lists the configs that our brokers ignore or refuse.
+                If you set unsupported configs, the cluster does not start, and one error message names all of them.
+                Some unsupported configs have a regular expression in brackets. A value that matches it is accepted, because our brokers behave that way anyway.
+                A config with the prefix `listener.name.` is not supported. A name that Kafka does not have is refused as a typo.
 
                 %s
                 ## Configs of quorum nodes
 
-                Set them with `quorumConfig`.
+                Quorum nodes are the testkit's ZooKeeper servers. Set their configs with `quorumConfig` in `@EmbeddedCluster`.
                 The testkit refuses all other names.
 
                 %s
                 ## Anomalies
 
-                `cluster.check()` finds these errors of a cluster.
+                An anomaly is a broken guarantee. `cluster.check()` and the checks of [background traffic](checks.md) fail with these names.
 
                 %s
                 ## Findings of a history
 
-                A [history](../checks.md#histories) shows these findings: first for Kafka, then for ZooKeeper, each with the most serious first.
-                A finding that is not allowed fails the check.
+                A [history](../checks.md#histories) records the requests of clients, and a finding is a problem that it shows. The table lists the findings for Kafka and then for ZooKeeper, the most serious first.
+                A finding fails `cluster.check()` unless the real system allows it, as the row says.
+                An effect is a piece of work that your application does for a record, such as a shipped order.
 
                 %s
                 ## Planted bugs
 
-                A test can [plant these bugs](../checks.md#prove-that-your-test-can-fail) in the brokers.
+                A test can [plant these bugs](../checks.md#prove-that-your-test-can-fail) in the brokers, to prove that it would notice a broken guarantee.
 
                 %s""".formatted(
                         kafkaApi(),
@@ -263,18 +264,18 @@ class ReferenceTest {
     private static Table otherBrokerConfigs() {
         Map<String, StringJoiner> byRule = new TreeMap<>();
         for (OtherBrokerConfigs.Entry entry : OtherBrokerConfigs.all()) {
-            String rule = "No effect";
+            String rule = "The config has no effect";
             String shown = code(entry.name());
             if (entry instanceof OtherBrokerConfigs.Unsupported refused) {
-                rule = "Not supported";
+                rule = "The config is refused";
                 shown += refused.harmless()
-                        .map(values -> " (" + code(values.pattern().replace("|", "\\|")) + ")")
+                        .map(values -> " (except " + code(values.pattern().replace("|", "\\|")) + ")")
                         .orElse("");
             }
             byRule.computeIfAbsent(rule + ", because " + entry.reason() + ".", _ -> new StringJoiner(", "))
                     .add(shown);
         }
-        Table table = new Table("Rule", "Configs");
+        Table table = new Table("What happens if you set the config", "Configs");
         byRule.forEach((rule, names) -> table.row(rule, names.toString()));
         return table;
     }
@@ -302,7 +303,7 @@ class ReferenceTest {
     private static Table findings() throws IOException {
         Table table = new Table("Finding", "Meaning");
         for (Class<? extends Enum<?>> kinds : List.of(FindingKind.class, QuorumFindingKind.class)) {
-            Map<String, String> meanings = SourceDocumentation.of(kinds).members();
+            Map<String, String> meanings = SourceDocumentation.of(kinds).membersInFull();
             for (Enum<?> kind : kinds.getEnumConstants()) {
                 table.row(code(kind.toString()), Objects.requireNonNull(meanings.get(kind.name())));
             }
@@ -312,8 +313,8 @@ class ReferenceTest {
 
     private static Table bugs() throws IOException {
         Table table = new Table(
-                "Bug", "What the brokers do, and when it shows", "`cluster.check()` reports", "Needs a history");
-        Map<String, String> meanings = SourceDocumentation.of(BrokerBug.class).members();
+                "Bug", "What the brokers do wrong, and when this does harm", "`cluster.check()` reports", "The check needs a history");
+        Map<String, String> meanings = SourceDocumentation.of(BrokerBug.class).membersInFull();
         for (BrokerBug bug : BrokerBug.values()) {
             table.row(
                     code(bug.name()),

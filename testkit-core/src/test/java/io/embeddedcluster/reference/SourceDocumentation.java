@@ -79,6 +79,18 @@ final class SourceDocumentation {
         return members;
     }
 
+    /** {@return the whole comment of each member that has a comment, without its tags, by name} */
+    Map<String, String> membersInFull() {
+        Map<String, String> members = new LinkedHashMap<>();
+        for (Tree member : type.getMembers()) {
+            DocCommentTree comment = comment(member);
+            if (comment != null) {
+                members.put(name(member), markdown(comment.getFullBody()));
+            }
+        }
+        return members;
+    }
+
     private static String name(Tree member) {
         if (member instanceof MethodTree method) {
             return method.getParameters().stream()

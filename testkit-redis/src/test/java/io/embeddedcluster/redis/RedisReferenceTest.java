@@ -70,14 +70,14 @@ class RedisReferenceTest {
                 Jedis client = new Jedis(HostAndPort.from(redis.node(1).address()))) {
             return """
 
-                    Redis servers serve these commands with the answers of Redis 7.2.
-                    To all others, they answer that the command is unknown.
+                    The testkit's Redis servers support these commands, and answer as Redis 7.2 does.
+                    Any other command gets the error for an unknown command.
 
                     %s
 
                     ## Configs of Redis servers
 
-                    Set them with `@EmbeddedRedis(config = …)`, with `RedisCluster.builder().config(…)`, or with `CONFIG SET`.
+                    Set these configs with `@EmbeddedRedis(config = …)`, with `RedisCluster.builder().config(…)`, or with `CONFIG SET`.
                     A server can also start with [`rename-command`](redis.md#settings-of-production).
                     The testkit refuses all other names.
 

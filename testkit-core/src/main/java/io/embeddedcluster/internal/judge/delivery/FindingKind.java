@@ -2,62 +2,113 @@ package io.embeddedcluster.internal.judge.delivery;
 
 import java.util.Locale;
 
-/** The kinds of findings, the most serious first. The reference copies the first sentence of each. */
+/** The kinds of findings, the most serious first. The reference copies the comment of each. */
 public enum FindingKind {
-    /** The history or a log is incomplete, so there is no result. */
+    /** The testkit lacks a part of the recorded requests or of a log, so the check cannot give a result. */
     INCOMPLETE_HISTORY,
-    /** The application has had the same effect more than once. */
+    /** The application has done the work for a record more than once, for example shipped an order twice. */
     DOUBLED_EFFECT,
-    /** The application has had no effect for a record. */
+    /** The application has not done the work for a record, for example never shipped an order. */
     MISSING_EFFECT,
-    /** The application has had an effect for a record of an aborted transaction. */
+    /** The application has done work for a record of an aborted transaction. */
     ABORTED_EFFECT,
-    /** The effects of one key have another order than their records. */
+    /** The application has processed the records of one key in another order than the log has them. */
     REORDERED_EFFECT,
-    /** An effect cannot be matched with exactly the records that it belongs to, so there is no result. */
+    /**
+     * The check cannot determine which records have caused a piece of the application's work, so it cannot give a result.
+     */
     UNMATCHED_EFFECT,
-    /** An acknowledged batch is not in the log; allowed with {@code acks=0} or {@code acks=1}, and after an unclean election. */
+    /**
+     * An acknowledged batch is not in the log. Kafka allows this with {@code acks=0} or {@code acks=1}, and after an unclean leader
+     * election.
+     */
     LOST_WRITE,
-    /** A batch was sent again, and the log has it twice; allowed without idempotence, and if the application has sent it again after an error. */
+    /**
+     * A batch was sent again, and the log has it twice. Kafka allows this if the producer is not idempotent, or if the application
+     * itself has sent the batch again after an error.
+     */
     DUPLICATE_BATCH,
-    /** A batch is in the log before a batch that the same producer has sent earlier; allowed without idempotence. */
+    /**
+     * The log has two batches of one producer in another order than the producer sent them. Kafka allows this if the producer is not
+     * idempotent.
+     */
     REORDERED_WRITE,
-    /** A transaction has ended otherwise than its producer was told; allowed after an unclean election. */
+    /**
+     * The producer learned that its transaction was committed, but the log has it as aborted, or the reverse. Kafka allows this after
+     * an unclean leader election.
+     */
     TORN_TRANSACTION,
-    /** A consumer has got a batch that is not in the log; allowed after an unclean election. */
+    /** A consumer has received a batch that is not in the log. Kafka allows this after an unclean leader election. */
     UNCOMMITTED_READ,
-    /** A share group has got a record that it had accepted or rejected; allowed after a reset of the group, and after an unclean election. */
+    /**
+     * A share group has received a record again that it had already accepted or rejected. Kafka allows this after a reset of the
+     * group, and after an unclean leader election.
+     */
     REDELIVERED_MESSAGE,
-    /** A share group has given up a record that no member has accepted or rejected in its deliveries; always allowed. */
+    /**
+     * A share group has given up a record, because no member has accepted or rejected it in any delivery. Kafka allows this, so the
+     * check still passes.
+     */
     ARCHIVED_RECORD,
-    /** A batch was refused or not answered, is not in the log, and was not sent again; always allowed. */
+    /**
+     * A batch was refused or got no answer. It is not in the log, and the producer has not sent it again. Kafka allows this, so the
+     * check still passes.
+     */
     ABANDONED_WRITE,
-    /** A consumer has not got some records; allowed if the consumer itself has asked for a later offset, and in a share group. */
+    /**
+     * A consumer has missed some records. Kafka allows this if the consumer itself has asked for a later offset, and in a share group.
+     */
     SKIPPED_RECORDS,
-    /** A coordinator has returned an offset that a later commit had replaced; allowed from a former coordinator, and after an unclean election. */
+    /**
+     * A client has asked for the committed offset of a group, and got an older offset than the last commit. Kafka allows this if a
+     * former coordinator has answered, and after an unclean leader election.
+     */
     LOST_COMMIT,
-    /** A coordinator has returned an offset of an aborted transaction, whose output does not exist; allowed after an unclean election. */
+    /**
+     * A client has asked for the committed offset of a group, and got an offset from an aborted transaction. So it skips records whose
+     * output does not exist. Kafka allows this after an unclean leader election.
+     */
     ABORTED_COMMIT,
-    /** A coordinator has accepted a commit from a member that had lost the partition to another member; allowed after an unclean election. */
+    /**
+     * A coordinator has accepted an offset commit from a consumer whose partition already belonged to another consumer. Kafka allows
+     * this after an unclean leader election.
+     */
     UNFENCED_COMMIT,
-    /** Two members of a group have a partition at the same time; allowed in a classic group, whose members choose the assignor. */
+    /**
+     * Two members of a group own a partition at the same time. Kafka allows this with the classic group protocol, in which the clients
+     * assign the partitions.
+     */
     TWO_OWNERS,
-    /** A consumer has got records of an aborted or open transaction as valid; allowed with {@code isolation.level=read_uncommitted}. */
+    /**
+     * A consumer has received records of an aborted or open transaction as if they were committed. Kafka allows this with
+     * {@code isolation.level=read_uncommitted}.
+     */
     ABORTED_READ,
     /**
-     * A consumer has received records that its group had received before, because the partition or the lock of the records got a new owner;
-     * always allowed.
+     * A consumer has received records that its group had received before, because their partition or their lock has moved to another
+     * consumer. Kafka allows this, so the check still passes.
      */
     REDELIVERED_RECORDS,
-    /** A client has committed a lower offset than its group had; always allowed. */
+    /**
+     * A client has committed a lower offset than its group had committed before. Kafka allows this, so the check still passes.
+     */
     COMMIT_WENT_BACK,
-    /** Two producers have written the same key and value; always allowed. */
+    /** Two producers have written the same key and value. Kafka allows this, so the check still passes. */
     REPEATED_RECORD,
-    /** A member has committed all that it had fetched and then left; correct members do this too, so only the report of a failed test shows it. */
+    /**
+     * A consumer has committed all records that it had fetched, and then left its group. If it had not processed them yet, their work
+     * is lost. Correct consumers also commit and leave, so only the report of a failed test shows this finding.
+     */
     LEFT_AFTER_COMMIT,
-    /** A member of a share group has rejected records; correct members do this too, so only the report of a failed test shows it. */
+    /**
+     * A member of a share group has rejected records. Correct members do this too, so only the report of a failed test shows this
+     * finding.
+     */
     REJECTED_RECORDS,
-    /** A member has left and another one has joined, so the remaining members had to join twice; always allowed. */
+    /**
+     * One member has left a group and another member has joined, so the remaining members went through two rebalances. Kafka allows
+     * this, so the check still passes.
+     */
     REPEATED_REBALANCE;
 
     /** {@return the name that users see, such as {@code lost-write}} */

@@ -26,8 +26,10 @@ public final class ConfigDocumentation {
         }
         if (text == null && name.startsWith("group.")) {
             String groupConfig = name.replaceFirst("group\\.(\\w+)(\\.min|\\.max)?", "$1");
-            String role = name.endsWith(groupConfig) ? "default" : name.contains(".min.") ? "minimum" : "maximum";
-            text = "The " + role + " of " + groupConfig + " for groups. " + of(groupConfig);
+            text = name.endsWith(groupConfig)
+                    ? "The default of " + groupConfig + " for groups. " + of(groupConfig)
+                    : "The " + (name.contains(".min.") ? "lowest" : "highest") + " value that a group may set for "
+                            + groupConfig + ".";
         } else if (text == null) {
             text = "The default of " + topicConfig + " for topics. "
                     + Objects.requireNonNull(Texts.ALL.getProperty(topicConfig), () -> "no text for " + name);

@@ -24,7 +24,7 @@ final class ConfigsWithoutEffect {
                 "there are no index files, so a full index cannot end a segment early",
                 "index.interval.bytes",
                 "segment.index.bytes");
-        put(all, "segments end without a jitter, which this config allows", "segment.jitter.ms");
+        put(all, "the brokers always choose a jitter of 0", "segment.jitter.ms");
         put(all, "neither clients nor tests can see these files", "file.delete.delay.ms", "preallocate");
         put(
                 all,
@@ -35,7 +35,7 @@ final class ConfigsWithoutEffect {
         put(all, "a broker has only one log directory", "replica.alter.log.dirs.io.max.bytes.per.second");
         put(
                 all,
-                "topics with remote storage are refused, as by a Kafka broker on which it is disabled",
+                "the brokers have no remote storage, and refuse topics that ask for it",
                 "local.retention.bytes",
                 "local.retention.ms",
                 "remote.copy.lag.bytes",
