@@ -192,7 +192,7 @@ class ReferenceTest {
                 %s
                 ## Anomalies
 
-                An anomaly is a broken guarantee. `cluster.check()` and the checks of [background traffic](checks.md) fail with these names.
+                An anomaly is a broken guarantee. `cluster.check()` and the checks of [background traffic](../checks.md#traffic) fail with these names.
 
                 %s
                 ## Findings of a history
