@@ -81,7 +81,9 @@ final class LimitsPage {
     private void add(Element element) {
         Limit limit = element.getAnnotation(Limit.class);
         if (limit != null && element instanceof VariableElement constant) {
-            tables.computeIfAbsent(limit.value(), heading -> new Table("Limit", "What is limited, and what happens beyond the limit"))
+            tables.computeIfAbsent(
+                            limit.value(),
+                            heading -> new Table("Limit", "What is limited, and what happens beyond the limit"))
                     .row(
                             amount(constant),
                             SourceDocumentation.markdown(

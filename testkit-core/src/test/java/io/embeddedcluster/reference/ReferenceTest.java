@@ -313,7 +313,10 @@ class ReferenceTest {
 
     private static Table bugs() throws IOException {
         Table table = new Table(
-                "Bug", "What the brokers do wrong, and when this does harm", "`cluster.check()` reports", "The check needs a history");
+                "Bug",
+                "What the brokers do wrong, and when this does harm",
+                "`cluster.check()` reports",
+                "The check needs a history");
         Map<String, String> meanings = SourceDocumentation.of(BrokerBug.class).membersInFull();
         for (BrokerBug bug : BrokerBug.values()) {
             table.row(
