@@ -10,7 +10,8 @@ import io.embeddedcluster.internal.text.Shown;
  * replicas of a partition have different records below both high watermarks), {@code falling-leader-epoch} (a batch has a lower leader
  * epoch than the batch before it), {@code damaged-log} (the bytes in a log differ from the bytes that were written).
  *
- * <p>Of a topic: {@code vanished-topic} (a topic with acknowledged batches is gone, although no client deleted it). *
+ * <p>Of a topic: {@code vanished-topic} (a topic with acknowledged batches is gone, although no client deleted it).
+ *
  * <p>Of the traffic of a test: {@code lost-record} (a record of the testkit's background traffic was acknowledged, but the consumer
  * has never read it, or the log has lost it afterwards), {@code doubled-record} (the log has a record of the testkit's background
  * traffic more than once), {@code reordered-record} (a record of the testkit's background traffic came after a later record with the
