@@ -8,13 +8,13 @@ package io.embeddedcluster.fault;
  * {@code close()} fails.
  */
 public enum ApplicationFault {
-    /** Selects one of the other faults each time, among the faults that the servers support and that have a subject at this time. */
+    /** Chooses each time among the other kinds that are possible at this time; for example, it expels a member only if a consumer group has one. */
     ANY,
 
     /** Expels a member of a Kafka or RocketMQ group, as if its session had timed out. */
     EXPEL_MEMBER,
 
-    /** Adds a consumer to a Kafka or RocketMQ group, which leaves after the rebalance. */
+    /** Causes a rebalance: an extra consumer joins a Kafka or RocketMQ group, and then leaves it again. */
     ADD_MEMBER,
 
     /** Lets an open Kafka transaction time out. */
@@ -35,21 +35,21 @@ public enum ApplicationFault {
     /** Lets a Redis master hand its role to a replica, as before maintenance. */
     FAIL_OVER,
 
-    /** Keeps all clients away from a cluster or a link for at least five seconds. */
+    /** Makes a cluster, or a service behind a proxy of the testkit, unreachable for all clients for at least five seconds. */
     OUTAGE,
 
     /** Closes the channel of a RabbitMQ consumer that has an unacknowledged message, as the consumer timeout does. */
     TIME_OUT_CONSUMER,
 
-    /** Cancels a consumer of a classic RabbitMQ queue, as if its node had lost the way to the queue's node for a moment. */
+    /** Cancels a consumer of a classic RabbitMQ queue, as if the consumer's node had briefly lost contact with the node that hosts the queue. */
     CANCEL_CONSUMER,
 
     /** Raises the memory alarm of a RabbitMQ node, so that all publishers are blocked for at least five seconds. */
     BLOCK_PUBLISHERS,
 
-    /** Silences the open connections of a ZeroMQ link, while new connections work. */
+    /** Lets the open connections between ZeroMQ sockets carry no more data without closing them, while new connections work. */
     SILENCE_CONNECTIONS,
 
-    /** Resets the connections of a ZeroMQ link at one end, and the other end does not notice it. */
+    /** Resets the connections between ZeroMQ sockets at only one end, so the other end does not notice it. */
     RESET_ONE_END
 }

@@ -1,7 +1,8 @@
 package io.embeddedcluster.fault;
 
 /**
- * All clients of the cluster, as one end of a link. For example, {@code faults.split(Set.of(faults.clients()), Set.of(broker))} splits the
+ * All clients of the cluster together, so that a network fault can hit their connections. For example,
+ * {@code faults.split(Set.of(faults.clients()), Set.of(broker))} splits the
  * broker from the clients, but not from the other nodes.
  *
  * <p>A client can still open a connection across a split, because the operating system accepts it. The client receives no data.
@@ -11,14 +12,14 @@ package io.embeddedcluster.fault;
 public interface Clients extends FaultTarget {
 
     /**
-     * Selects the links from the clients to a node.
+     * Selects the data that the clients send to a node, for a network fault such as {@code latency(time)}.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
     LinkFaults to(FaultTarget node);
 
     /**
-     * Selects the links from a node to the clients.
+     * Selects the data that a node sends to the clients, for a network fault such as {@code latency(time)}.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */

@@ -3,7 +3,8 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Changes the wall clock of one node, which gives records their timestamps and their age. Made by {@link ClusterFaults#clock}. Timeouts, such as
+ * Changes the wall clock of one node, from which the node takes the timestamps and the age of records. Made by {@link ClusterFaults#clock}.
+ * Timeouts, such as
  * those of sessions, use another clock, which no fault changes. Threading: as {@link ClusterFaults}.
  */
 public interface ClockFaults {

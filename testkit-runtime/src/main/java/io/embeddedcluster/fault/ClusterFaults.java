@@ -22,7 +22,7 @@ public interface ClusterFaults {
     Fault split(Set<? extends FaultTarget> oneSide, Set<? extends FaultTarget> otherSide);
 
     /**
-     * Splits one node or one {@link Zone} from all other nodes, brokers and quorum nodes alike. Clients still reach it.
+     * Cuts the network between one node, or one {@link Zone} of nodes, and all other servers of the cluster. Clients still reach it.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      * @throws UnsupportedOperationException if the cluster's engine cannot cut links
@@ -49,51 +49,52 @@ public interface ClusterFaults {
     Fault outage();
 
     /**
-     * Selects the link from one end to the other, but not the link back. A {@link Zone} stands for each of its nodes.
+     * Selects the network path from one node to another, in this direction only, for a fault such as {@code cut()}. A {@link Zone} stands for each
+     * of its nodes.
      *
      * @throws IllegalArgumentException if both ends are the same, or one of them does not belong to this cluster
      */
     LinkFaults link(FaultTarget from, FaultTarget to);
 
     /**
-     * Selects the links between two ends, in both directions.
+     * Selects the network paths between two nodes, in both directions, for a fault such as {@code cut()}.
      *
      * @throws IllegalArgumentException if both ends are the same, or one of them does not belong to this cluster
      */
     LinkFaults between(FaultTarget one, FaultTarget other);
 
-    /** {@return all clients of this cluster, as one end of a link} */
+    /** Selects all clients of this cluster, so that a network fault can hit their connections, as in {@code clients().to(node).cut()}. */
     Clients clients();
 
     /**
-     * Selects the disk of a node.
+     * Selects the disk of a node for a fault, as in {@code disk(node).full()}.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
     DiskFaults disk(FaultTarget node);
 
     /**
-     * Selects the wall clock of a node.
+     * Selects the wall clock of a node for a fault, as in {@code clock(node).ahead(time)}.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
     ClockFaults clock(FaultTarget node);
 
     /**
-     * Selects the TLS certificate of a node.
+     * Selects the TLS certificate of a node as the target of a fault, which the next call names.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
     CertificateFaults certificate(FaultTarget node);
 
     /**
-     * Returns a schedule of random faults for this cluster, which has not started yet.
+     * Returns a sequence of random faults, which the seed chooses and which you can configure and then start.
      *
      * @param seed selects the faults and their nodes
      */
     FaultSchedule schedule(long seed);
 
-    /** Closes all faults that are in force. */
+    /** Ends all faults that are in force. */
     void heal();
 
     /** {@return the faults that are in force, oldest first} */

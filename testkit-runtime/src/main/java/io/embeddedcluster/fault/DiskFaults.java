@@ -33,12 +33,13 @@ public interface DiskFaults extends Triggered<DiskFaults> {
     Fault syncTakes(Duration time);
 
     /**
-     * Lets a power loss keep a part of the data that was not synced: the first writes, and the first bytes of the next write. Without this
+     * Makes a later power loss leave a torn write: of the data that was not synced, the disk keeps the first writes and only the beginning of the
+     * next write. Without this
      * fault, a power loss removes all data that was not synced.
      */
     Fault tears();
 
-    /** Stops the node at its next read. The node cannot start again until the fault is closed. */
+    /** Makes the next read from the disk fail, which stops the node. The node cannot start again until the fault is closed. */
     Fault readFails();
 
     /**
@@ -51,17 +52,21 @@ public interface DiskFaults extends Triggered<DiskFaults> {
     Fault flipsBit(String topic);
 
     /**
-     * Writes data of a topic over earlier records, and zeros at its proper place. If the broker starts after a crash, it cuts its log
+     * Makes the disk write the data of a topic to the wrong place: the data overwrites earlier records, and its proper place has only zeros. If
+     * the broker starts after a crash, it cuts its log
      * before the zeros. It does not notice that the earlier records are lost, and neither does Kafka.
      *
      * @param topic not empty
      */
     Fault misdirects(String topic);
 
-    /** Kills the node instead of a write. The node stays down until the test starts it. */
+    /** Kills the node when it is about to write to its disk, so the write does not happen. The node stays down until the test starts it. */
     Fault crashAtWrite();
 
-    /** Kills the node instead of a sync. The data is written but not durable, and perhaps the node has not yet answered the client. */
+    /**
+     * Kills the node when it is about to sync written data to its disk, so the sync does not happen. The data is written but not durable, and
+     * perhaps the node has not yet answered the client.
+     */
     Fault crashBeforeSync();
 
     /** Kills the node after a sync, before it can report that the data is durable. */

@@ -3,7 +3,7 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * One fault, which is in force until it is closed.
+ * The handle of an injected fault, which is in force until it is closed.
  *
  * <p>A fault that never fires has tested nothing, so it fails its test at the end, unless the test has called {@link #timesFired} or
  * {@link #mayNotFire}. A fault that only servers can meet need not fire: a fault of a clock or of the links between servers, and a slow node.
@@ -19,7 +19,7 @@ public interface Fault extends AutoCloseable {
     long timesFired();
 
     /**
-     * Allows this fault to stay unused, so that it fails no test.
+     * Lets the test pass even if this fault never hits anything, which otherwise fails the test.
      *
      * @return this
      */

@@ -2,11 +2,11 @@ package io.embeddedcluster.fault;
 
 /** A kind of fault that a {@link FaultSchedule} injects and later removes. In a cluster with brokers, "a node" is a broker. */
 public enum FaultKind {
-    /** Kills the leader of a partition, a Redis master, or the leader of an ensemble without brokers. */
+    /** Kills the leader of a partition or a Redis master, or ZooKeeper's leader if the cluster has only ZooKeeper servers. */
     KILL_LEADER,
-    /** Kills the controller. */
+    /** Kills the broker that is the controller of the Kafka cluster. */
     KILL_CONTROLLER,
-    /** Kills the leader of the quorum, if the other quorum nodes can continue without it. */
+    /** Kills the leader of the ZooKeeper servers, but only if the other servers still form a majority. */
     KILL_QUORUM_LEADER,
     /** Shuts a node down in order, as a rolling restart does. */
     SHUTDOWN,
@@ -15,9 +15,9 @@ public enum FaultKind {
      * record too.
      */
     POWER_LOSS,
-    /** Pauses a node. */
+    /** Freezes a node with its connections open, as a long garbage collection does. */
     PAUSE,
-    /** Splits a node from all other nodes, or the only node from its clients. */
+    /** Cuts the network between one node and all other nodes, or between the node and its clients if the cluster has only one node. */
     SPLIT,
     /** Delays everything that is sent to a node. */
     LAG,
@@ -34,7 +34,7 @@ public enum FaultKind {
     CRASH_AT_WRITE,
     /** Slows down everything that a node does. */
     SLOW_DOWN,
-    /** Slows down the disk of a node, but not of a broker. */
+    /** Slows down the disk of a node, which in a Kafka cluster is always a ZooKeeper server. */
     SLOW_DISK,
     /** Sets the wall clock of a node some minutes ahead. */
     WRONG_CLOCK,
@@ -42,7 +42,7 @@ public enum FaultKind {
     KILL_ZONE,
     /** Pauses all nodes of a zone. */
     PAUSE_ZONE,
-    /** Splits a zone from all other nodes. */
+    /** Cuts the network between the nodes of one zone and all other nodes. */
     SPLIT_ZONE,
     /** Delays everything that is sent into a zone. */
     LAG_ZONE

@@ -3,7 +3,7 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * A sequence of faults that a seed selects. Only one fault is active at a time. The next fault waits until all nodes run and
+ * A sequence of random faults, which the same seed repeats. Only one fault is active at a time. The next fault waits until all nodes run and
  * have caught up. For Kafka, each partition has a leader and all its replicas in sync, and the quorum has answered every broker. So a correct
  * application loses no record and makes progress.
  *
@@ -14,11 +14,15 @@ import java.time.Duration;
  */
 public interface FaultSchedule {
 
-    /** Adds kinds of faults. A schedule to which no kind was added uses each {@link FaultKind} that the cluster's engine supports. */
+    /**
+     * Adds kinds of faults, such as {@code KILL_LEADER}, from which the schedule chooses at random. A schedule to which no kind was added uses
+     * each {@link FaultKind} that the cluster's engine supports.
+     */
     FaultSchedule with(FaultKind... kinds);
 
     /**
-     * Adds faults that reach the application. A schedule that has these faults uses only the kinds that were added. After {@link #inOrder}, each
+     * Adds faults that a client library cannot hide by retrying, so that the error handling of your application runs. A schedule that has these
+     * faults uses only the kinds that were added. After {@link #inOrder}, each
      * of these faults comes once, after the other kinds.
      */
     FaultSchedule withApplicationFaults(ApplicationFault... faults);
@@ -42,7 +46,8 @@ public interface FaultSchedule {
     FaultSchedule inOrder(FaultKind... kinds);
 
     /**
-     * Injects only the faults with these numbers, and leaves out the others. A fault that is left out keeps its time, and counts in {@link
+     * Injects only the faults at these positions of the schedule, so {@code only(2, 5)} repeats just the second and the fifth fault. A fault that
+     * is left out keeps its time, and counts in {@link
      * Fault#timesFired}. So the remaining faults have the same targets as before, and a test that waits for a number of faults still ends.
      *
      * @param numbers the positions of the faults in the schedule, from 1; if there are none, the schedule leaves out all faults

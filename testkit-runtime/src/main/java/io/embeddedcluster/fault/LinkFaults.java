@@ -3,25 +3,28 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Disturbs the data on the selected links. A link has one direction.
+ * Disturbs the data on the network paths (links) that the test has selected, as with {@code faults().between(one, other)}. A link has one direction.
  *
  * <p>Faults on the same link add up: if any of them holds data back, the data waits, and latencies are summed. Threading: as {@link
  * ClusterFaults}.
  */
 public interface LinkFaults {
 
-    /** Puts a toxic in force on these links. */
+    /** Injects the network fault that a {@link Toxic} describes, such as {@code Toxic.Slicer}, on the selected network paths. */
     Fault add(Toxic toxic);
 
     /**
-     * Selects only some of the connections that run over these links.
+     * Limits the network fault that follows to a random share of the connections, so that the other connections keep working.
      *
      * @param probability the probability that a connection is selected; above 0, at most 1. The cluster's seed decides which connections
      *     are selected.
      */
     LinkFaults onSomeConnections(double probability);
 
-    /** Stops all data. The data waits, as in TCP, and arrives in order when the fault is closed. */
+    /**
+     * Lets no data pass on the selected network paths until the fault ends. The data waits, as in TCP, and arrives in order when the fault is
+     * closed.
+     */
     default Fault cut() {
         return add(new Toxic.Cut());
     }
@@ -36,7 +39,7 @@ public interface LinkFaults {
     }
 
     /**
-     * Delays all data, each piece by a different time, and keeps the order. The cluster's seed decides the times.
+     * Delays all data by a time that varies at random by up to the jitter, and keeps the data in order. The cluster's seed decides the times.
      *
      * @param latency the average delay; more than zero
      * @param jitter how far a delay may be from the average; not negative, at most the latency
@@ -63,7 +66,7 @@ public interface LinkFaults {
     }
 
     /**
-     * Loses some pieces of the data, which TCP then sends again.
+     * Imitates packet loss: some pieces of the data arrive late, because TCP must send them again.
      *
      * @param probability the probability that a piece is lost; above 0, below 1
      */
@@ -79,7 +82,8 @@ public interface LinkFaults {
     int reset();
 
     /**
-     * Silences the open connections, as a firewall or NAT does that has forgotten them. Nothing passes on them in either direction, not
+     * Lets the open connections carry no more data without closing them, as if a firewall or NAT had forgotten them. Nothing passes on them in
+     * either direction, not
      * even their end. New connections work.
      *
      * <p>The connections never recover. After the fault is closed, an end that has sent data gets a reset, and an end that only waits for
@@ -91,7 +95,8 @@ public interface LinkFaults {
     Fault silence();
 
     /**
-     * Resets the open connections only at the end that sends over this link. For the other end, they are {@linkplain #silence silent}.
+     * Resets the open connections only at the sending end of the selected network path, so the receiving end does not notice it. For the other
+     * end, they are {@linkplain #silence silent}.
      *
      * @throws IllegalArgumentException if both directions are selected
      * @throws UnsupportedOperationException if the link is between two nodes that have no open connection

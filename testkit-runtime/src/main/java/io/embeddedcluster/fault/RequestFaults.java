@@ -14,17 +14,21 @@ import java.time.Duration;
  */
 public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> {
 
-    /** Records the requests without disturbing them. This includes requests that another fault then drops. */
+    /**
+     * Records the selected requests without disturbing them, so that the test can look at them. This includes requests that another fault then
+     * drops.
+     */
     RequestLog record();
 
     /** Drops the request before the node sees it. The client gets no answer, and waits until its own timeout. */
     Fault dropRequest();
 
-    /** Serves the request after some time. Later requests on the same connection wait too. */
+    /** Holds the request back for this time, and then lets the server handle it. Later requests on the same connection wait too. */
     Fault delayRequest(Duration time);
 
     /**
-     * Serves the request only when the fault is closed. Later requests on the same connection wait too, but those on other connections do
+     * Holds the request back until the test closes the fault, and then lets the server handle it. Later requests on the same connection wait too,
+     * but those on other connections do
      * not. So {@code once().hold().until(leaderElected("orders", 0))} lets one request arrive too late.
      */
     Fault hold();
@@ -44,7 +48,7 @@ public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> 
     /** Serves the request, and resets the connection instead of answering. */
     Fault loseAnswer();
 
-    /** Serves the request, and closes the connection instead of answering; some clients then send the request again without an error. */
+    /** Serves the request, and closes the connection in order instead of answering, after which some clients silently send the request again. */
     Fault closeAfter();
 
     /** Kills the node instead of serving the request. The node stays down until the test starts it. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A fault of the data on a link, as a value. {@link LinkFaults#add} puts it in force. If Toxiproxy has the same toxic, it behaves in
+ * Describes a network fault, as a toxic of Toxiproxy does. {@link LinkFaults#add} puts it in force. If Toxiproxy has the same toxic, it behaves in
  * the same way here.
  *
  * <p>Quorum nodes send each other single messages without TCP, so lost data is not sent again. On their links, a toxic that damages or
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 public sealed interface Toxic {
 
-    /** Stops all data. The data waits, as in TCP, and arrives in order when the fault ends. */
+    /** Lets no data pass until the fault ends. The data waits, as in TCP, and arrives in order when the fault ends. */
     record Cut() implements Toxic {
 
         @Override
@@ -24,7 +24,7 @@ public sealed interface Toxic {
     }
 
     /**
-     * Delays all data, each piece by a different time, and keeps the order. The end of a connection only waits for earlier bytes.
+     * Delays all data by a time that can vary at random, and keeps the data in order. The end of a connection only waits for earlier bytes.
      *
      * @param latency the average delay; more than zero
      * @param jitter how far a delay may be from the average; not negative, at most the latency
@@ -66,7 +66,8 @@ public sealed interface Toxic {
     }
 
     /**
-     * Cuts the data into small pieces. This reveals code that expects a whole message from each read.
+     * Delivers the data in small pieces, so that the receiver gets only a part of a message with each read. This reveals code that expects a whole
+     * message from each read.
      *
      * @param averageBytes average size of a piece; at least 1
      * @param variationBytes how far a size may be from the average; not negative, below the average
@@ -111,7 +112,8 @@ public sealed interface Toxic {
     }
 
     /**
-     * Delivers some messages between quorum nodes twice. Connections are not affected, because TCP removes duplicates.
+     * Delivers some of the messages that the ZooKeeper servers (quorum nodes) send each other twice. Connections are not affected, because TCP
+     * removes duplicates.
      *
      * @param probability the probability that a message arrives twice; above 0, at most 1
      */

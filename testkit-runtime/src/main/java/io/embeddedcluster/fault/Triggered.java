@@ -1,33 +1,33 @@
 package io.embeddedcluster.fault;
 
 /**
- * Limits how often a fault fires. Without a limit, it fires at every opportunity.
+ * Limits how often a fault hits the requests or events that the test has selected. Without a limit, it fires at every opportunity.
  *
  * @param <S> the type of the selection; each method returns a new one
  */
 public interface Triggered<S> {
 
-    /** Fires only at the first opportunity. */
+    /** Lets the fault hit only the first matching request or event. */
     default S once() {
         return times(1);
     }
 
     /**
-     * Fires only at the first {@code count} opportunities.
+     * Lets the fault hit only the first {@code count} matching requests or events.
      *
      * @param count at least 1
      */
     S times(int count);
 
     /**
-     * Fires only once, at the opportunity with this number.
+     * Lets the fault hit only one matching request or event: with {@code onCall(3)}, the third.
      *
      * @param number counted from 1
      */
     S onCall(int number);
 
     /**
-     * Fires at each opportunity with a probability. The cluster's seed decides when.
+     * Lets the fault hit each matching request or event with this probability. The cluster's seed decides when.
      *
      * @param probability above 0, at most 1
      */

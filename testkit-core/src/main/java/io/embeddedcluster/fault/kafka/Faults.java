@@ -8,30 +8,33 @@ import io.embeddedcluster.fault.FaultSchedule;
 import io.embeddedcluster.fault.FaultTarget;
 
 /**
- * Injects faults into a cluster of brokers and quorum nodes.
+ * Injects faults into a cluster of Kafka brokers and ZooKeeper servers (quorum nodes).
  *
  * <p>Threading: as {@link ClusterFaults}.
  */
 public interface Faults extends ClusterFaults {
 
     /**
-     * Selects a node, to disturb its work or the requests to it.
+     * Selects one broker or ZooKeeper server as the target of a fault, as in {@code on(broker).request(PRODUCE).loseAnswer()}.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
     NodeFaults on(FaultTarget node);
 
-    /** Selects all brokers, as {@link #on} selects one node. */
+    /** Selects all brokers as the target of a fault, as in {@code onEveryBroker().request(PRODUCE).loseAnswer()}. */
     NodeFaults onEveryBroker();
 
-    /** Selects all quorum nodes, as {@link #on} selects one node. */
+    /** Selects all ZooKeeper servers (quorum nodes) as the target of a fault, which the next call names. */
     NodeFaults onEveryQuorumNode();
 
-    /** Selects an event to which the test will react at once. {@link Reaction#then} says how. */
+    /**
+     * Selects an event in the cluster, such as the election of a leader, so that a fault can come as soon as this event happens.
+     * {@link Reaction#then} says how.
+     */
     Reaction when(Event event);
 
     /**
-     * Returns a schedule of faults. It does nothing until it is started.
+     * Returns a sequence of random faults, which the seed chooses and which you can configure and then start. It does nothing until it is started.
      *
      * @param seed selects the faults
      */
@@ -39,14 +42,15 @@ public interface Faults extends ClusterFaults {
     FaultSchedule schedule(long seed);
 
     /**
-     * Plants a bug in all brokers, until the test closes the returned fault. The fault fires each time a broker decides otherwise than Kafka.
+     * Makes all brokers misbehave on purpose until the test closes the returned fault, to show whether the test notices such a bug. The fault
+     * fires each time a broker decides otherwise than Kafka.
      * A test should run as without the bug, so {@link #active} does not list this fault, and {@link #heal} does not close it.
      */
     Fault plant(BrokerBug bug);
 
-    /** Selects a consumer group. */
+    /** Selects a consumer group as the target of a fault, which the next call names. */
     GroupFaults group(String groupId);
 
-    /** Selects the producer with this transactional id. */
+    /** Selects the producer with this transactional id as the target of a fault, which the next call names. */
     TransactionFaults transaction(String transactionalId);
 }

@@ -12,14 +12,14 @@ public interface KafkaRequestFaults extends RequestFaults<KafkaRequestFaults> {
     KafkaRequestFaults clientId(String clientId);
 
     /**
-     * Selects only requests that name this topic, and requests of fetch sessions that contain it.
+     * Limits the fault to requests for this topic, including the incremental fetch requests of a consumer that reads it.
      *
      * @throws IllegalArgumentException if requests of this kind never name a topic
      */
     KafkaRequestFaults topic(String topic);
 
     /**
-     * Selects only requests that name this partition, and requests of fetch sessions that contain it.
+     * Limits the fault to requests for this partition, including the incremental fetch requests of a consumer that reads it.
      *
      * @param partition the index, from 0
      * @throws IllegalArgumentException if requests of this kind never name a partition
@@ -49,7 +49,8 @@ public interface KafkaRequestFaults extends RequestFaults<KafkaRequestFaults> {
     Fault throttle(Duration time);
 
     /**
-     * Answers the selected topic, partition or group with an error, and serves only the rest of the request. Without such a selection, the error hits
+     * Makes the broker answer with this error for the topic, partition or group that you have selected, and handle the other parts of the request
+     * as usual. Without such a selection, the error hits
      * the whole request. So does an error that Kafka gives only to a whole request, such as {@code NOT_COORDINATOR} for the partitions of a commit.
      *
      * @throws IllegalArgumentException if the error would hit one topic or partition of a {@code SHARE_FETCH}

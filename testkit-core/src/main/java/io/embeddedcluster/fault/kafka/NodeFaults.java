@@ -9,48 +9,49 @@ import io.embeddedcluster.fault.SchemaRegistryRequest;
 import io.embeddedcluster.fault.ZooKeeperRequest;
 
 /**
- * Disturbs one node, or all nodes of a kind. Made by {@link Faults#on}. The faults on requests disturb only requests of clients, and not
+ * Disturbs the selected servers: one node, all brokers, or all ZooKeeper servers (quorum nodes). Made by {@link Faults#on}. The faults on
+ * requests disturb only requests of clients, and not
  * the requests that nodes send to each other, for example for replication. Threading: as {@link Faults}.
  */
 public interface NodeFaults {
 
     /**
-     * Selects one kind of request from clients to brokers.
+     * Selects the kind of Kafka request that a fault will hit, such as {@code PRODUCE}.
      *
      * @throws IllegalArgumentException if the node is not a broker
      */
     KafkaRequestFaults request(KafkaRequest request);
 
     /**
-     * Selects one kind of request from clients to quorum nodes.
+     * With a {@link ZooKeeperRequest}, selects a kind of request to the ZooKeeper servers.
      *
      * @throws IllegalArgumentException if the node is not a quorum node
      */
     ZooKeeperRequestFaults request(ZooKeeperRequest request);
 
     /**
-     * Selects one kind of request from clients to a schema registry.
+     * With a {@link SchemaRegistryRequest}, selects a kind of request to the schema registry.
      *
      * @throws IllegalArgumentException if the node is not a schema registry
      */
     SchemaRegistryRequestFaults request(SchemaRegistryRequest request);
 
     /**
-     * Selects the watch events that quorum nodes send to clients.
+     * Selects the watch events that ZooKeeper servers send to their clients, as the target of a fault.
      *
      * @throws IllegalArgumentException if the node is not a quorum node
      */
     MessageFaults watchEvents();
 
     /**
-     * Selects the moment at which these nodes write an event into the journal, such as {@code at(Event.ofKind("log-truncated"))}. The node
+     * Selects an event inside the node at which the node should crash, as in {@code at(Event.ofKind("log-truncated")).crash()}. The node
      * itself must write the entry. For example, the controller writes the entry of an election, not the elected broker.
      */
     CrashPoints at(Event event);
 
     /**
-     * Lets the brokers describe the cluster as it is now, as a broker does that lags behind the controller: a new topic is unknown, and a partition
-     * has its old leader. This holds for topics, configs and brokers, until the fault or the broker ends. Replication and coordinators go on.
+     * Freezes the metadata that the selected brokers give to clients, so they report neither new topics nor new leaders, as if they lagged behind
+     * the controller. This holds for topics, configs and brokers, until the fault or the broker ends. Replication and coordinators go on.
      *
      * @throws IllegalArgumentException if the node is not a broker
      */

@@ -3,7 +3,10 @@ package io.embeddedcluster.fault.kafka;
 import io.embeddedcluster.fault.Fault;
 import java.util.function.Consumer;
 
-/** What a test does as soon as an event happens. Made by {@link Faults#when}. Threading: as {@link Faults}. */
+/**
+ * Runs code of your test, such as the injection of a fault, as soon as the event happens that you have selected with
+ * {@code faults().when(event)}. Made by {@link Faults#when}. Threading: as {@link Faults}.
+ */
 public interface Reaction {
 
     /**
