@@ -107,8 +107,7 @@ class DocumentedNamesTest {
                         key,
                         find("(?s)### Addresses(.*?)\n#", page("reference/checks.md"))
                                 .get(0)))
-                .containsAll(
-                        find(key, find("\\| printed keys (.*)", page(REFERENCE)).get(0)));
+                .containsAll(find(key, String.join(" ", find("\\| printed keys (.*)", page(REFERENCE)))));
     }
 
     @Test
