@@ -148,7 +148,7 @@
 
     <!-- Switched off where the tests run against a newer JUnit, whose deprecations are not ours to mend. -->
     <build.failOnWarning>true</build.failOnWarning>
-    <!-- These tests take long, or need more than a JDK. CONTRIBUTING.md says which stage of .ci/run has them. -->
+    <!-- These tests take long, or need more than a JDK. build-support/README.md says which stage of .ci/run has them. -->
     <test.excludedGroups>slow,simulation,seeds,soak,comparison,redis-server,rabbitmq-server,amqp-clients,zeromq-clients,registry-clients,sql-servers,browser,python</test.excludedGroups>
     <!-- Tests wait more than they compute: the second compiler would cost more than it saves. -->
     <test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
@@ -422,7 +422,7 @@
         <directory>${project.build.directory}/terms</directory>
       </resource>
     </resources>
-    <!-- With "m2e ignore", Eclipse and VS Code leave a step to Maven. See "In an IDE" in CONTRIBUTING.md. -->
+    <!-- With "m2e ignore", Eclipse and VS Code leave a step to Maven. See "In an IDE" in build-support/README.md. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -959,7 +959,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- "mvn deploy -Prelease" fills target/release with all that Maven Central demands. See CONTRIBUTING.md. -->
+      <!-- "mvn deploy -Prelease" fills target/release with all that Maven Central demands. See build-support/README.md. -->
       <id>release</id>
       <properties>
         <published.origin>resolve</published.origin>

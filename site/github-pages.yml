@@ -1,4 +1,4 @@
-# Publishes the site on GitHub Pages. CONTRIBUTING.md says how to switch it on. This workflow has not run on GitHub yet.
+# Publishes the site on GitHub Pages. build-support/README.md says how to switch it on. This workflow has not run on GitHub yet.
 name: site
 on:
   push:

@@ -105,7 +105,7 @@ class ReferenceTest {
                 # Methods that inject faults
 
                 `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
-                These methods return the other types.
+                Each section of this page lists the methods of one type. A method such as `clients()` returns the type of another section.
                 [Faults](../faults.md) has examples.
 
                 """ + faults());

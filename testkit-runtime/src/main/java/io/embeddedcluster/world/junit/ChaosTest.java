@@ -45,7 +45,7 @@ public @interface ChaosTest {
     /** {@return how long each fault lasts, and the shortest pause after it, in milliseconds} */
     long everyMillis() default 300;
 
-    /** {@return the seed of the faults of the first run, from which the seeds of the further runs follow; 0 for a random seed} */
+    /** {@return the seed of the faults of the first run, from which the seeds of the further runs follow; with 0, it follows from the seed of the cluster} */
     long seed() default 0;
 
     /** {@return how long the reruns of a failed run may take in all, in seconds; with 0, or for a single run with a {@link #seed}, there are no reruns} */
