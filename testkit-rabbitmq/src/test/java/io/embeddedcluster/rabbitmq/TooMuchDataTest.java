@@ -125,6 +125,42 @@ class TooMuchDataTest {
         }
 
         @Test
+        @Order(5)
+        void leakedExchangesAndBindingsAreRefused(RabbitCluster rabbit) throws Exception {
+            Map<String, Object> arguments = Map.of("note", "x".repeat(100_000));
+            String words = ".w".repeat(120);
+            try (Connection connection = Clients.connect(rabbit.node(1), Clients.LIMIT_MILLIS)) {
+                Channel channel = connection.createChannel();
+                channel.exchangeDeclare("events", "topic");
+
+                assertLeakIsRefused(connection, (own, name) -> own.queueBind("orders", "events", name + words));
+                channel.queueBind("orders", "events", "0" + words);
+                channel.exchangeDelete("events");
+
+                assertLeakIsRefused(
+                        connection, (own, name) -> own.exchangeDeclare(name, "topic", true, false, arguments));
+                channel.exchangeDeclare("0", "topic", true, false, arguments);
+                channel.exchangeDelete("0");
+                channel.queueBind("orders", "1", "key" + words);
+            }
+        }
+
+        private interface Declaration {
+            void send(Channel channel, String name) throws IOException;
+        }
+
+        private static void assertLeakIsRefused(Connection connection, Declaration declaration) throws IOException {
+            Channel channel = connection.createChannel();
+            assertThatThrownBy(() -> {
+                        for (int number = 0; ; number++) {
+                            declaration.send(channel, Integer.toString(number));
+                        }
+                    })
+                    .cause()
+                    .hasMessageContainingAll("PRECONDITION_FAILED", "exchanges and bindings", "-Xmx");
+        }
+
+        @Test
         void nextTestPasses(RabbitCluster rabbit, Channel channel) throws Exception {
             assertThat(Clients.confirmed(channel, "orders", "a coat")).isTrue();
 

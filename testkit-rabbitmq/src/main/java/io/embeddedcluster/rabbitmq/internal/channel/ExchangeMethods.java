@@ -1,5 +1,8 @@
 package io.embeddedcluster.rabbitmq.internal.channel;
 
+import io.embeddedcluster.internal.config.Limit;
+import io.embeddedcluster.internal.host.HeapShare;
+import io.embeddedcluster.rabbitmq.internal.cluster.NodeParts;
 import io.embeddedcluster.rabbitmq.internal.topology.Binding;
 import io.embeddedcluster.rabbitmq.internal.topology.Change;
 import io.embeddedcluster.rabbitmq.internal.topology.Equivalence;
@@ -8,6 +11,7 @@ import io.embeddedcluster.rabbitmq.internal.topology.ExchangeType;
 import io.embeddedcluster.rabbitmq.internal.topology.Permission;
 import io.embeddedcluster.rabbitmq.internal.topology.Resource;
 import io.embeddedcluster.rabbitmq.internal.topology.Router;
+import io.embeddedcluster.rabbitmq.internal.topology.RoutingCost;
 import io.embeddedcluster.rabbitmq.internal.wire.ClientMethod;
 import io.embeddedcluster.rabbitmq.internal.wire.FieldValue;
 import io.embeddedcluster.rabbitmq.internal.wire.ReplyCode;
@@ -25,6 +29,14 @@ import java.util.List;
 final class ExchangeMethods {
 
     private static final List<String> MATCH_MODES = List.of("all", "any", "all-with-x", "any-with-x");
+
+    /**
+     * The share of the heap for the exchanges and bindings of a cluster. Each counts as 600 bytes on each node, beside six times its names and
+     * arguments, and 200 bytes for each word of its key and for each argument. So three nodes in a heap of 512 MB hold about 40,000 short bindings.
+     * A node refuses a further exchange or binding.
+     */
+    @Limit("RabbitMQ")
+    private static final int ROUTING_PERCENT = 25;
 
     private final Channel channel;
     private final Guard guard;
@@ -53,15 +65,17 @@ final class ExchangeMethods {
         if (!guard.host().has(name)) {
             Guard.requireFreeName(name);
             guard.requireForwarding(name, method.arguments(), Exchange.ALTERNATE);
+            Exchange added = new Exchange(
+                    name,
+                    type(isDelayed ? delayedType(method.arguments()) : method.type()),
+                    isDelayed,
+                    method.isDurable(),
+                    method.isAutoDelete(),
+                    method.isInternal(),
+                    method.arguments());
+            requireRoom(RoutingCost.of(added), "declare " + name);
             turn.change(
-                    new Change.AddExchange(new Exchange(
-                            name,
-                            type(isDelayed ? delayedType(method.arguments()) : method.type()),
-                            isDelayed,
-                            method.isDurable(),
-                            method.isAutoDelete(),
-                            method.isInternal(),
-                            method.arguments())),
+                    new Change.AddExchange(added),
                     () -> "failed to declare " + name + " because the operation timed out",
                     turn::retry);
             return;
@@ -74,6 +88,17 @@ final class ExchangeMethods {
         equivalence.require("internal", method.isInternal(), exchange.isInternal());
         equivalence.requireArguments(List.of(Exchange.ALTERNATE), method.arguments(), exchange.arguments());
         turn.reply(ServerMethod.Fixed.EXCHANGE_DECLARE_OK);
+    }
+
+    /** The action comes last, because a client gets only the first 255 bytes of an error. */
+    private void requireRoom(long bytes, String action) {
+        long mostBytes = HeapShare.percent(ROUTING_PERCENT);
+        NodeParts node = guard.node();
+        if ((node.topology().routingBytes() + bytes) * node.setup().nodeCount() > mostBytes) {
+            throw ReplyCode.PRECONDITION_FAILED.because("more than " + (mostBytes >> 20)
+                    + " MiB of exchanges and bindings would fill the heap of the test (expected: fewer of them, fewer nodes, or a larger -Xmx): cannot "
+                    + action);
+        }
     }
 
     private static ExchangeType type(String word) {
@@ -146,6 +171,9 @@ final class ExchangeMethods {
         }
         if (destination.isQueue()) {
             guard.usable(destination);
+        }
+        if (!guard.host().has(binding)) {
+            requireRoom(RoutingCost.of(binding), "bind " + destination);
         }
         // observed: 4.2.5 needs a majority even for a binding that exists
         turn.change(new Change.AddBinding(binding), () -> "Could not add binding due to timeout", () -> {

@@ -62,6 +62,13 @@ public final class Topology {
         return queuesById.size();
     }
 
+    /** {@return the {@link RoutingCost} of the exchanges and bindings of all virtual hosts} */
+    public long routingBytes() {
+        return virtualHosts.values().stream()
+                .mapToLong(VirtualHost::routingBytes)
+                .sum();
+    }
+
     /** {@return the queues of all virtual hosts} */
     public List<QueueDefinition> queues() {
         return List.copyOf(queuesById.values());

@@ -37,6 +37,7 @@ public final class VirtualHost {
             new TreeSet<>(Comparator.comparing(Policy::name).thenComparing(Policy::isOfOperator));
     private final List<Permission> permissions = new ArrayList<>();
     private Table metadata = Table.EMPTY;
+    private long routingBytes;
 
     VirtualHost(String name) {
         this.name = name;
@@ -126,6 +127,11 @@ public final class VirtualHost {
         return bindings.containsKey(exchange);
     }
 
+    /** {@return the {@link RoutingCost} of all exchanges and bindings} */
+    long routingBytes() {
+        return routingBytes;
+    }
+
     /** {@return all policies and operator policies, sorted by name} */
     public List<Policy> policies() {
         return List.copyOf(policies);
@@ -173,7 +179,9 @@ public final class VirtualHost {
     }
 
     void add(Exchange exchange) {
-        exchanges.putIfAbsent(exchange.name().name(), exchange);
+        if (exchanges.putIfAbsent(exchange.name().name(), exchange) == null) {
+            routingBytes += RoutingCost.of(exchange);
+        }
     }
 
     /** {@return whether the name was free} */
@@ -187,7 +195,8 @@ public final class VirtualHost {
 
     void add(Binding binding) {
         Exchange source = exchanges.get(binding.source());
-        if (source != null && has(binding.destination())) {
+        if (source != null && has(binding.destination()) && !has(binding)) {
+            routingBytes += RoutingCost.of(binding);
             bindings.computeIfAbsent(binding.source(), _ -> new LinkedHashMap<>())
                     .computeIfAbsent(binding.key(), key -> new LinkedHashSet<>())
                     .add(binding);
@@ -206,6 +215,7 @@ public final class VirtualHost {
         if (!has(binding)) {
             return;
         }
+        routingBytes -= RoutingCost.of(binding);
         Map<String, Set<Binding>> byKey = bindingsOf(binding.source());
         removeFrom(byKey, binding.key(), binding);
         removeFrom(byDestination, binding.destination(), binding);
@@ -228,7 +238,8 @@ public final class VirtualHost {
         if (resource.isQueue()) {
             queues.remove(resource.name());
         } else {
-            exchanges.remove(resource.name());
+            Exchange removed = exchanges.remove(resource.name());
+            routingBytes -= removed == null ? 0 : RoutingCost.of(removed);
             bindingsOf(resource.name()).values().stream()
                     .flatMap(Set::stream)
                     .toList()
