@@ -296,6 +296,76 @@ class FullHeapTest {
             }
         }
 
+        @ParameterizedTest
+        @CsvSource({
+            "SUBSCRIBE %s, UNSUBSCRIBE %s",
+            "PSUBSCRIBE %s, PUNSUBSCRIBE %s",
+            "SSUBSCRIBE %s, SUNSUBSCRIBE %s",
+            "WATCH %s, UNWATCH",
+            "CLIENT TRACKING ON BCAST PREFIX %s, CLIENT TRACKING OFF"
+        })
+        void leakedNamesAreRefused(String add, String remove) {
+            try (RedisCluster redis = single().start();
+                    Jedis client = RawConnections.jedis(redis.node(1));
+                    Jedis leaking = RawConnections.jedis(redis.node(1))) {
+                assertRefused(client, () -> leak(leaking, add, 100_000));
+                assertThat(client.set("k", "v")).isEqualTo("OK");
+
+                send(leaking, remove.formatted(name(0, 100_000)));
+                send(leaking, add.formatted(name(-1, 100_000)));
+            }
+        }
+
+        private static void leak(Jedis client, String add, int nameLength) {
+            for (int number = 0; ; number++) {
+                send(client, add.formatted(name(number, nameLength)));
+            }
+        }
+
+        private static String name(int number, int length) {
+            return (number + ":" + "x".repeat(length)).substring(0, length);
+        }
+
+        @Test
+        void leakedNamesSpareSentinelsAndEndWithTheirServer() {
+            try (RedisCluster redis = single().replicasPerMaster(1).sentinels(3).start();
+                    Jedis leaking = RawConnections.jedis(redis.node(1))) {
+                for (int length : List.of(100_000, 1_000, 10)) {
+                    assertThatThrownBy(() -> leak(leaking, "WATCH %s", length)).hasMessageStartingWith(REFUSAL);
+                }
+                redis.node(2).kill();
+                redis.node(2).start();
+                try (Jedis replica = RawConnections.jedis(redis.node(2))) {
+                    redis.await()
+                            .until(
+                                    "the sentinels have subscribed",
+                                    () -> replica.pubsubNumSub("__sentinel__:hello")
+                                            .containsValue(3L));
+                    assertRefused(replica, () -> replica.watch(MEGABYTE));
+
+                    redis.node(1).kill();
+                    assertThat(replica.watch(MEGABYTE)).isEqualTo("OK");
+                }
+            }
+        }
+
+        @Test
+        void oldestTrackedKeysAreInvalidated() {
+            try (RedisCluster redis = single().start();
+                    Jedis client = RawConnections.jedis(redis.node(1))) {
+                send(client, "CLIENT TRACKING ON");
+                for (int number = 0; number < 3_000; number++) {
+                    assertThat(client.get(name(number, 100_000))).isNull();
+                }
+                assertThat(client.info("stats")).containsPattern("tracking_total_keys:2\\d\\d\r");
+
+                assertRefused(
+                        client,
+                        () -> client.eval("for i = 1, 300 do redis.call('get', i .. ARGV[1]) end", 0, MEGABYTE));
+                assertThat(client.get(MEGABYTE)).isNull();
+            }
+        }
+
         @Test
         void emptyArgumentsCount() throws IOException {
             try (RedisCluster redis = single().start();

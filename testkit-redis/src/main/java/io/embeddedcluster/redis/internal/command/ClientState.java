@@ -303,5 +303,8 @@ public final class ClientState {
 
         /** {@return how many bytes wait because the client does not read} */
         long outputBytes();
+
+        /** {@return whether the client is a sentinel of the cluster} */
+        boolean isOfSentinel();
     }
 }

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.data.Glob;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -17,9 +18,11 @@ public final class Subscriptions {
 
     private final Map<Kind, Map<Bytes, Set<ClientState>>> clients = new EnumMap<>(Kind.class);
     private final Map<Kind, Map<ClientState, Set<Bytes>>> channels = new EnumMap<>(Kind.class);
+    private final KeptNames names;
 
     /** Makes a server without subscriptions. */
-    public Subscriptions() {
+    public Subscriptions(KeptNames names) {
+        this.names = names;
         for (Kind kind : Kind.values()) {
             clients.put(kind, new LinkedHashMap<>());
             channels.put(kind, new LinkedHashMap<>());
@@ -34,9 +37,23 @@ public final class Subscriptions {
         return channels.getOrDefault(kind, Map.of());
     }
 
+    /** Throws a {@link CommandException} if the heap has no room for the subscriptions that the client lacks. A sentinel is never refused. */
+    public void requireRoom(Kind kind, ClientState client, List<Bytes> wanted) {
+        if (client.connection().filter(ClientState.Connection::isOfSentinel).isEmpty()) {
+            Set<Bytes> present = channels(kind).getOrDefault(client, Set.of());
+            names.requireRoom(wanted.stream()
+                    .filter(channel -> !present.contains(channel))
+                    .toList());
+        }
+    }
+
     public void add(Kind kind, ClientState client, Bytes channel) {
         clients(kind).computeIfAbsent(channel, added -> new LinkedHashSet<>()).add(client);
-        channels(kind).computeIfAbsent(client, added -> new LinkedHashSet<>()).add(channel);
+        if (channels(kind)
+                .computeIfAbsent(client, added -> new LinkedHashSet<>())
+                .add(channel)) {
+            names.add(channel);
+        }
     }
 
     public void remove(Kind kind, ClientState client, Bytes channel) {
@@ -46,7 +63,9 @@ public final class Subscriptions {
             clients(kind).remove(channel);
         }
         Set<Bytes> ofClient = channels(kind).getOrDefault(client, new LinkedHashSet<>());
-        ofClient.remove(channel);
+        if (ofClient.remove(channel)) {
+            names.remove(channel);
+        }
         if (ofClient.isEmpty()) {
             channels(kind).remove(client);
         }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +26,8 @@ public final class Tracking {
     private final Clients clients;
     private final Subscriptions subscriptions;
     private final Executor afterRequests;
+    private final KeptNames keptPrefixes;
+    private final KeptNames keptKeys;
     private final Map<ClientState, TrackingMode> modes = new LinkedHashMap<>();
     /** The clients whose next command or transaction is an exception from their mode. */
     private final Set<ClientState> withException = new LinkedHashSet<>();
@@ -38,27 +41,48 @@ public final class Tracking {
     private final Map<Bytes, Optional<ClientState>> toBroadcast = new TreeMap<>();
 
     /** @param afterRequests runs an action after the requests that have arrived */
-    public Tracking(Clients clients, Subscriptions subscriptions, Executor afterRequests) {
+    public Tracking(
+            Clients clients,
+            Subscriptions subscriptions,
+            Executor afterRequests,
+            KeptNames keptPrefixes,
+            KeptNames keptKeys) {
         this.clients = clients;
         this.subscriptions = subscriptions;
         this.afterRequests = afterRequests;
+        this.keptPrefixes = keptPrefixes;
+        this.keptKeys = keptKeys;
     }
 
     public Optional<TrackingMode> mode(ClientState client) {
         return Optional.ofNullable(modes.get(client));
     }
 
+    /** Sets the mode of a client. It must have all prefixes of the client's present mode. */
     public void begin(ClientState client, TrackingMode mode) {
+        Set<Bytes> present = Set.copyOf(mode(client).map(TrackingMode::prefixes).orElse(List.of()));
+        List<Bytes> added = mode.prefixes().stream()
+                .filter(prefix -> !present.contains(prefix))
+                .toList();
+        keptPrefixes.requireRoom(added);
+        added.forEach(keptPrefixes::add);
         modes.put(client, mode);
         withoutTarget.remove(client);
     }
 
     /** The client wants no more messages. */
     public void end(ClientState client) {
-        if (modes.remove(client) != null) {
+        TrackingMode mode = modes.remove(client);
+        if (mode != null) {
+            mode.prefixes().forEach(keptPrefixes::remove);
             withException.remove(client);
             withoutTarget.remove(client);
-            readers.values().removeIf(ofKey -> ofKey.remove(client) && ofKey.isEmpty());
+            readers.forEach((key, ofKey) -> {
+                if (ofKey.remove(client)) {
+                    keptKeys.remove(key);
+                }
+            });
+            readers.values().removeIf(Set::isEmpty);
         }
     }
 
@@ -106,7 +130,7 @@ public final class Tracking {
         changed.clear();
         switch (command.spec().name()) {
             case "flushall", "flushdb" -> {
-                readers.clear();
+                List.copyOf(readers.keySet()).forEach(this::takeReaders);
                 modes.forEach((client, mode) -> send(client, mode, Reply.NULL));
             }
             case "swapdb" -> {
@@ -122,16 +146,21 @@ public final class Tracking {
         if (command.spec().flags().contains("readonly")
                 && !command.spec().flags().contains("noscript")
                 && isCaching(source)) {
-            command.keys()
-                    .apply(call.argumentsFrom(0))
-                    .forEach(key -> readers.computeIfAbsent(key, added -> new LinkedHashSet<>())
-                            .add(source));
+            List<Bytes> read = command.keys().apply(call.argumentsFrom(0));
+            if (call.waiting().isEmpty()) { // a client that waits or has waited can get no error here
+                keptKeys.requireRoom(read);
+            }
+            for (Bytes key : read) {
+                if (readers.computeIfAbsent(key, added -> new LinkedHashSet<>()).add(source)) {
+                    keptKeys.add(key);
+                }
+            }
         }
     }
 
-    /** Forgets the oldest keys beyond a limit, and sends their readers an invalidation. 0 is no limit. */
+    /** Forgets the oldest keys beyond a limit or beyond their room in the heap, and sends their readers an invalidation. 0 is no limit. */
     public void limit(long mostKeys) {
-        while (mostKeys > 0 && readers.size() > mostKeys) {
+        while (!readers.isEmpty() && ((mostKeys > 0 && readers.size() > mostKeys) || keptKeys.isHalfFull())) {
             tellReaders(readers.keySet().iterator().next(), null);
         }
     }
@@ -159,12 +188,16 @@ public final class Tracking {
     }
 
     private void tellReaders(Bytes key, @Nullable ClientState source) {
-        Set<ClientState> ofKey = readers.remove(key);
-        if (ofKey != null) {
-            ofKey.forEach(client -> mode(client)
-                    .filter(mode -> !(mode.ignoresOwn() && client.equals(source)))
-                    .ifPresent(mode -> send(client, mode, Reply.array(Reply.of(key)))));
-        }
+        takeReaders(key)
+                .forEach(client -> mode(client)
+                        .filter(mode -> !(mode.ignoresOwn() && client.equals(source)))
+                        .ifPresent(mode -> send(client, mode, Reply.array(Reply.of(key)))));
+    }
+
+    private Set<ClientState> takeReaders(Bytes key) {
+        Set<ClientState> ofKey = Objects.requireNonNullElse(readers.remove(key), Set.of());
+        ofKey.forEach(_ -> keptKeys.remove(key));
+        return ofKey;
     }
 
     private void tell(Bytes key, @Nullable ClientState source) {

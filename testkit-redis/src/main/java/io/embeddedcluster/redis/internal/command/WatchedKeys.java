@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.command;
 
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.wire.Bytes;
+import io.embeddedcluster.redis.internal.wire.CommandException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,19 +13,31 @@ import java.util.Set;
 public final class WatchedKeys {
 
     private final List<Keyspace> databases;
+    private final KeptNames names;
     /** The keys of each client, and whether they existed when the client began to watch them. */
     private final Map<ClientState, Map<Place, Boolean>> watched = new LinkedHashMap<>();
 
     private final Set<ClientState> withChanges = new LinkedHashSet<>();
 
     /** @param databases of the server */
-    public WatchedKeys(List<Keyspace> databases) {
+    public WatchedKeys(List<Keyspace> databases, KeptNames names) {
         this.databases = databases;
+        this.names = names;
     }
 
-    public void watch(ClientState client, Bytes key) {
-        Place place = new Place(client.database(), key);
-        watched.computeIfAbsent(client, added -> new LinkedHashMap<>()).putIfAbsent(place, exists(place));
+    /** Watches all keys, or throws a {@link CommandException} if the heap has no room for them. */
+    public void watch(ClientState client, List<Bytes> keys) {
+        Map<Place, Boolean> present = watched.getOrDefault(client, Map.of());
+        names.requireRoom(keys.stream()
+                .filter(key -> !present.containsKey(new Place(client.database(), key)))
+                .toList());
+        Map<Place, Boolean> places = watched.computeIfAbsent(client, added -> new LinkedHashMap<>());
+        for (Bytes key : keys) {
+            Place place = new Place(client.database(), key);
+            if (places.putIfAbsent(place, exists(place)) == null) {
+                names.add(key);
+            }
+        }
     }
 
     /** A key has changed, expired, or was deleted. */
@@ -51,7 +64,10 @@ public final class WatchedKeys {
 
     /** The client watches no keys any more. */
     public void forget(ClientState client) {
-        watched.remove(client);
+        Map<Place, Boolean> places = watched.remove(client);
+        if (places != null) {
+            places.keySet().forEach(place -> names.remove(place.key));
+        }
         withChanges.remove(client);
     }
 

@@ -144,6 +144,11 @@ final class ClientConnection implements StreamHandler, ClientState.Connection {
     }
 
     @Override
+    public boolean isOfSentinel() {
+        return isOfSentinel;
+    }
+
+    @Override
     public long inputBytes() {
         return requests.heldBytes();
     }

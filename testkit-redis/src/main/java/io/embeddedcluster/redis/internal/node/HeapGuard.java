@@ -5,10 +5,12 @@ import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.redis.internal.command.Call;
 import io.embeddedcluster.redis.internal.command.CommandTable.Entry;
+import io.embeddedcluster.redis.internal.command.KeptNames;
 import io.embeddedcluster.redis.internal.command.Transaction;
 import io.embeddedcluster.redis.internal.data.Keyspace;
 import io.embeddedcluster.redis.internal.wire.Bytes;
 import io.embeddedcluster.redis.internal.wire.CommandException;
+import io.embeddedcluster.redis.internal.wire.HeapAccount;
 import io.embeddedcluster.redis.internal.wire.HeapCost;
 import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
@@ -39,6 +41,9 @@ final class HeapGuard {
     /** A client can always have so many bytes of requests and replies, whatever the other clients have. */
     private static final int LEAST_CLIENT_BYTES = 256 << 10;
 
+    final KeptNames requestedNames;
+    final KeptNames trackedKeys;
+
     private final Host host;
     private final ClusterHeap budget;
     private final List<Keyspace> databases;
@@ -48,7 +53,7 @@ final class HeapGuard {
     /** The bytes that each database has added to the budget. */
     private final long[] countedBytes;
 
-    private long clientBytes;
+    private final HeapAccount clients;
     private boolean hasRefused;
 
     /** A long script can still run on another thread when the run ends. */
@@ -60,6 +65,9 @@ final class HeapGuard {
     HeapGuard(Host host, NodeSetup setup, List<Keyspace> databases, DataCopies copies, Effects effects) {
         this.host = host;
         this.budget = setup.heap();
+        this.clients = new HeapAccount(budget.clientBytes());
+        this.requestedNames = KeptNames.requested(new HeapAccount(budget.requestedBytes()));
+        this.trackedKeys = KeptNames.tracked(new HeapAccount(budget.trackedBytes()));
         this.databases = databases;
         this.copies = copies;
         this.effects = effects;
@@ -87,7 +95,9 @@ final class HeapGuard {
 
     /** The run has ended, so its data and its clients no longer count. */
     void close() {
-        addClientBytes(-clientBytes);
+        clients.close();
+        requestedNames.close();
+        trackedKeys.close();
         isOver.set(true);
         countAll();
     }
@@ -170,10 +180,7 @@ final class HeapGuard {
 
     /** The requests and replies that wait for one client have grown or shrunk. */
     void addClientBytes(long bytes) {
-        if (!isOver.get()) {
-            clientBytes += bytes;
-            budget.clientBytes().addAndGet(bytes);
-        }
+        clients.add(bytes);
     }
 
     /**
@@ -182,7 +189,7 @@ final class HeapGuard {
      * @param ownBytes the bytes that this client has added
      */
     long roomOfClient(long ownBytes) {
-        long left = 2L * HeapMeter.MOST_BYTES - (budget.clientBytes().get() - ownBytes);
+        long left = 2L * HeapMeter.MOST_BYTES - (clients.clusterBytes() - ownBytes);
         return Math.clamp(left, LEAST_CLIENT_BYTES, Math.max(LEAST_CLIENT_BYTES, HeapMeter.MOST_BYTES));
     }
 }

@@ -49,10 +49,10 @@ final class RedisServer {
     final List<Keyspace> databases = new ArrayList<>();
     final Clients clients = new Clients();
     final Users users;
-    final Subscriptions subscriptions = new Subscriptions();
+    final Subscriptions subscriptions;
     final Tracking tracking;
-    final WatchedKeys watched = new WatchedKeys(databases);
-    final TransactionCommands transactions = new TransactionCommands(watched, this::runQueued);
+    final WatchedKeys watched;
+    final TransactionCommands transactions;
     final Waiters waiters = new Waiters();
     final Effects effects;
     final KeyspaceEvents events;
@@ -89,7 +89,10 @@ final class RedisServer {
         this.copies = new DataCopies(host, setup, databases, this::repeat, waiters::refuseAll);
         this.effects = new Effects(copies::add);
         this.heap = new HeapGuard(host, setup, databases, copies, effects);
-        this.tracking = new Tracking(clients, subscriptions, host::execute);
+        this.subscriptions = new Subscriptions(heap.requestedNames);
+        this.watched = new WatchedKeys(databases, heap.requestedNames);
+        this.transactions = new TransactionCommands(watched, this::runQueued);
+        this.tracking = new Tracking(clients, subscriptions, host::execute, heap.requestedNames, heap.trackedKeys);
         for (int i = 0; i < settings.number("databases"); i++) {
             databases.add(new Keyspace(new KeyChanges(this, i)));
         }

@@ -67,6 +67,7 @@ public final class PubSubCommands {
         if (kind == Kind.SHARDED && call.client().transaction().isPresent()) {
             throw new CommandException("ERR SSUBSCRIBE isn't allowed for a DENY BLOCKING client");
         }
+        subscriptions.requireRoom(kind, call.client(), call.argumentsFrom(1));
         List<Reply> replies = new ArrayList<>();
         for (Bytes channel : call.argumentsFrom(1)) {
             subscriptions.add(kind, call.client(), channel);

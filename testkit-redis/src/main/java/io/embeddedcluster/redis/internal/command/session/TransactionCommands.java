@@ -100,7 +100,7 @@ public final class TransactionCommands {
         if (call.client().transaction().isPresent()) {
             throw new CommandException("ERR WATCH inside MULTI is not allowed");
         }
-        call.argumentsFrom(1).forEach(key -> watched.watch(call.client(), key));
+        watched.watch(call.client(), call.argumentsFrom(1));
         return Reply.OK;
     }
 
