@@ -5,16 +5,30 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.internal.zookeeper.wire.ConnectRequest;
+import io.embeddedcluster.internal.zookeeper.wire.JuteWriter;
+import io.embeddedcluster.internal.zookeeper.wire.OpCode;
+import io.embeddedcluster.internal.zookeeper.wire.RequestHeader;
+import io.embeddedcluster.internal.zookeeper.wire.SetWatchesRequest;
 import io.embeddedcluster.support.SmallHeap;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.Channels;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +40,103 @@ class ZooKeeperFloodTest {
     @Test
     void tooMuchDataGetsAnErrorAndLeavesTheJvmAlive() throws Exception {
         assertThat(SmallHeap.assertPasses(FloodTestCase.class)).contains("or raise -Xmx");
+    }
+
+    @Test
+    void tooManyWatchesGetAnErrorAndSpareTheBrokers() throws Exception {
+        assertThat(SmallHeap.assertPasses(WatchFloodTestCase.class)).contains("remove watches, or raise -Xmx");
+    }
+
+    static class WatchFloodTestCase {
+
+        private static final int LONG = 100_000;
+
+        private final Cluster cluster = Cluster.builder().brokers(1).quorum(1).start();
+        private ZooKeeper client;
+
+        @BeforeEach
+        void connect() throws IOException {
+            client = new ZooKeeper(cluster.quorumConnectString(), 60_000, _ -> {});
+        }
+
+        @AfterEach
+        void servesOn() throws Exception {
+            try (cluster) {
+                assertThat(client.exists("/", false)).isNotNull();
+                client.close();
+                cluster.check();
+            }
+        }
+
+        @Test
+        void leakedWatches() throws Exception {
+            cluster.broker(1).shutdown();
+            for (int length : List.of(LONG, 1_000, 0)) {
+                assertRefused(() -> {
+                    for (int number = 0; ; number++) {
+                        client.exists(path(number, length), true);
+                    }
+                });
+            }
+            assertRefused(() -> client.getData("/zookeeper", true, null));
+            assertRefused(() -> client.getChildren("/zookeeper", true));
+            assertRefused(() -> client.addWatch("/zookeeper", AddWatchMode.PERSISTENT));
+            assertRefused(() -> client.addWatch("/zookeeper", AddWatchMode.PERSISTENT_RECURSIVE));
+            assertThat(client.exists(path(0, LONG), true)).isNull();
+
+            cluster.broker(1).start();
+            cluster.createTopic(TopicSpec.of("orders", 1, 1));
+
+            client.removeAllWatches(path(0, LONG), WatcherType.Any, false);
+            client.create(path(1, LONG), new byte[0], OPEN_ACL_UNSAFE, PERSISTENT);
+            client.addWatch(path(0, LONG), AddWatchMode.PERSISTENT_RECURSIVE);
+        }
+
+        @Test
+        void endlessWatchesOfAClientThatReconnects() throws Exception {
+            InetSocketAddress server = new ConnectStringParser(cluster.quorumConnectString())
+                    .getServerAddresses()
+                    .getFirst();
+            try (Socket socket = new Socket(server.getHostString(), server.getPort())) {
+                JuteWriter greeting = new JuteWriter();
+                new ConnectRequest(0, 0, 60_000, 0, new byte[16], false).write(greeting);
+                exchange(socket, greeting);
+
+                assertThatThrownBy(() -> {
+                            for (int number = 0; ; number++) {
+                                List<String> none = List.of();
+                                JuteWriter out = new JuteWriter();
+                                new RequestHeader(number + 1, OpCode.SET_WATCHES.code()).write(out);
+                                new SetWatchesRequest(
+                                                OpCode.SET_WATCHES,
+                                                0,
+                                                none,
+                                                List.of(path(number, LONG)),
+                                                none,
+                                                none,
+                                                none)
+                                        .write(out);
+                                exchange(socket, out);
+                            }
+                        })
+                        .isInstanceOf(EOFException.class);
+            }
+            assertThat(client.exists(path(0, LONG), true)).isNull();
+        }
+
+        private static void exchange(Socket socket, JuteWriter request) throws IOException {
+            Channels.newChannel(socket.getOutputStream()).write(request.toFrame());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            in.skipNBytes(in.readInt());
+        }
+
+        private static String path(int number, int length) {
+            return "/" + number + "x".repeat(length);
+        }
+
+        private static void assertRefused(ThrowingCallable request) {
+            assertThatThrownBy(request).isInstanceOf(KeeperException.QuotaExceededException.class);
+        }
     }
 
     static class FloodTestCase {

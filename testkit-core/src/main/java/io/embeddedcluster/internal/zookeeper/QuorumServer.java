@@ -122,17 +122,13 @@ public final class QuorumServer {
         ServerStatistics statistics = new ServerStatistics();
         this.service = new ClientService(rules, host.clock(), statistics);
         this.gates = new ClientGates(host, holds);
-        this.connections = new ClientConnections(
-                host, spec.config(), statistics, new OrphanedSessions(host, service, spec.endsOrphansEarly()));
+        OrphanedSessions orphans = new OrphanedSessions(host, service, spec.endsOrphansEarly());
+        int serverCount = spec.members().size();
+        this.connections = new ClientConnections(host, spec.config(), statistics, orphans, serverCount);
         this.readOnly = new ReadOnlyMode(spec, host, service, state, connections);
         this.protocol = new ClientProtocol(
                 new ServerContext(
-                        host,
-                        service,
-                        state,
-                        handlers,
-                        connections.watches(),
-                        new TreeLimit(host, spec.members().size())),
+                        host, service, state, handlers, connections.watches(), new TreeLimit(host, serverCount)),
                 new FourLetterWords(
                         new OperatorView(spec, host, state, service, connections, this),
                         spec.config().fourLetterWords(),

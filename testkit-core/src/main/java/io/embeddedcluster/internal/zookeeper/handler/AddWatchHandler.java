@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.zookeeper.handler;
 
+import io.embeddedcluster.internal.zookeeper.watch.WatchType;
 import io.embeddedcluster.internal.zookeeper.wire.AddWatchMode;
 import io.embeddedcluster.internal.zookeeper.wire.AddWatchRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
@@ -13,7 +14,10 @@ final class AddWatchHandler implements ReadHandler<AddWatchRequest> {
         if (mode == null) {
             return Reply.failed(ZkErrorCode.MARSHALLING_ERROR);
         }
-        context.watches().add(request.path(), context.watcher(), mode);
+        WatchType type = mode == AddWatchMode.PERSISTENT ? WatchType.PERSISTENT : WatchType.PERSISTENT_RECURSIVE;
+        if (!context.watch(request.path(), type)) {
+            return Reply.failed(ZkErrorCode.QUOTA_EXCEEDED);
+        }
         return Reply.done(out -> out.writeInt(0));
     }
 }

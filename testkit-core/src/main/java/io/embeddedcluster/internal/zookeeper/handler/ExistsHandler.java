@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.zookeeper.handler;
 
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodePath;
+import io.embeddedcluster.internal.zookeeper.watch.WatchType;
 import io.embeddedcluster.internal.zookeeper.wire.PathWatchRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
 
@@ -17,8 +18,8 @@ final class ExistsHandler implements ReadHandler<PathWatchRequest> {
         if (node != null && !context.permits(node, Acls.READ)) {
             return Reply.failed(ZkErrorCode.NO_AUTH);
         }
-        if (request.watch()) {
-            context.watches().watchData(request.path(), context.watcher());
+        if (request.watch() && !context.watch(request.path(), WatchType.DATA)) {
+            return Reply.failed(ZkErrorCode.QUOTA_EXCEEDED);
         }
         return node == null ? Reply.failed(ZkErrorCode.NO_NODE) : Reply.done(node.stat()::write);
     }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.zookeeper.handler;
 
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
+import io.embeddedcluster.internal.zookeeper.watch.WatchType;
 import io.embeddedcluster.internal.zookeeper.wire.OpCode;
 import io.embeddedcluster.internal.zookeeper.wire.PathWatchRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
@@ -17,8 +18,8 @@ final class GetChildrenHandler implements ReadHandler<PathWatchRequest> {
         if (!context.permits(node, Acls.READ)) {
             return Reply.failed(ZkErrorCode.NO_AUTH);
         }
-        if (request.watch()) {
-            context.watches().watchChildren(request.path(), context.watcher());
+        if (request.watch() && !context.watch(request.path(), WatchType.CHILDREN)) {
+            return Reply.failed(ZkErrorCode.QUOTA_EXCEEDED);
         }
         return Reply.done(out -> {
             out.writeStrings(node.listedChildren());

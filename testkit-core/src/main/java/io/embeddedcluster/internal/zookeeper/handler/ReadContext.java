@@ -2,6 +2,7 @@ package io.embeddedcluster.internal.zookeeper.handler;
 
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodeTree;
+import io.embeddedcluster.internal.zookeeper.watch.WatchType;
 import io.embeddedcluster.internal.zookeeper.watch.Watcher;
 import io.embeddedcluster.internal.zookeeper.watch.Watches;
 import java.util.Collection;
@@ -21,5 +22,10 @@ public record ReadContext(
 
     boolean permits(Znode node, int permissions) {
         return rules.skipAcl() || Acls.permits(node.acl(), permissions, ids);
+    }
+
+    /** Sets a watch for the client. Returns false if the heap has no room for it. */
+    boolean watch(String path, WatchType type) {
+        return watches.add(path, watcher, type);
     }
 }

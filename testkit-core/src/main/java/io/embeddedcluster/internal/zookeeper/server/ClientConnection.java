@@ -378,7 +378,8 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         return gate.peer();
     }
 
-    boolean isInternal() {
+    @Override
+    public boolean isInternal() {
         return gate.isInternal();
     }
 

@@ -6,6 +6,7 @@ import io.embeddedcluster.internal.zookeeper.config.QuorumConfig;
 import io.embeddedcluster.internal.zookeeper.gate.ClientGate;
 import io.embeddedcluster.internal.zookeeper.handler.Authentication;
 import io.embeddedcluster.internal.zookeeper.operator.ServerStatistics;
+import io.embeddedcluster.internal.zookeeper.watch.WatchLimit;
 import io.embeddedcluster.internal.zookeeper.watch.Watches;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -27,16 +28,18 @@ public final class ClientConnections {
     private final QuorumConfig config;
     private final ServerStatistics statistics;
     private final OrphanedSessions orphans;
-    private final Watches watches = new Watches();
+    private final Watches watches;
     private final Set<ClientConnection> all = new LinkedHashSet<>();
     private final Map<Long, ClientConnection> bySession = new TreeMap<>();
 
-    /** Begins without connections. */
-    public ClientConnections(Host host, QuorumConfig config, ServerStatistics statistics, OrphanedSessions orphans) {
+    /** Begins without connections, for one server in an ensemble of this size. */
+    public ClientConnections(
+            Host host, QuorumConfig config, ServerStatistics statistics, OrphanedSessions orphans, int serverCount) {
         this.host = host;
         this.config = config;
         this.statistics = statistics;
         this.orphans = orphans;
+        this.watches = new Watches(new WatchLimit(serverCount, new HeapWarning(host)::warnOnce));
     }
 
     /** Accepts a new connection, or resets it if there are too many. */

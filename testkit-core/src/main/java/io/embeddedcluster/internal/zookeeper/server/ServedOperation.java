@@ -14,6 +14,7 @@ import io.embeddedcluster.internal.zookeeper.wire.JuteReader;
 import io.embeddedcluster.internal.zookeeper.wire.OpCode;
 import io.embeddedcluster.internal.zookeeper.wire.PathRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ReconfigRequest;
+import io.embeddedcluster.internal.zookeeper.wire.SetWatchesRequest;
 import io.embeddedcluster.internal.zookeeper.wire.ZkErrorCode;
 import io.embeddedcluster.internal.zookeeper.wire.ZkRequest;
 import java.util.EnumSet;
@@ -157,6 +158,11 @@ final class ServedOperation extends ClientPassage {
     private void read(ZkRequest request) {
         if (isKnownToHaveMoved()) {
             answerFromLog(answer -> answer.accept(WriteResult.failed(ZkErrorCode.SESSION_MOVED)));
+            return;
+        }
+        if (request instanceof SetWatchesRequest restored && !server.watches().canRestore(restored, client)) {
+            // A client ignores an error in this reply, and would wait for events that never come.
+            client.close("too many watches for the heap");
             return;
         }
         // observed: 3.9.6 ignores identities that the client proves before the read is done

@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.zookeeper.server;
 import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.internal.host.Host;
-import io.embeddedcluster.internal.journal.Log;
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodeTree;
 import io.embeddedcluster.internal.zookeeper.wire.CreateMode;
@@ -34,15 +33,12 @@ public final class TreeLimit {
     /** The tree, the log, the last snapshot, and the next snapshot while its buffer grows. */
     private static final int COPY_COUNT = 6;
 
-    private static final Log LOGGER = Log.of(TreeLimit.class);
-
-    private final Host host;
+    private final HeapWarning warning;
     private final long limitBytes;
-    private boolean hasWarned;
 
     /** Creates the limit of one server in an ensemble of this size. */
     public TreeLimit(Host host, int serverCount) {
-        this.host = host;
+        this.warning = new HeapWarning(host);
         this.limitBytes = HeapShare.ofAllNodes() / serverCount;
     }
 
@@ -51,16 +47,11 @@ public final class TreeLimit {
         if ((long) ZNODE_BYTES * tree.size() + COPY_COUNT * tree.contentBytes() < limitBytes || !adds(request, tree)) {
             return false;
         }
-        if (!hasWarned) {
-            hasWarned = true;
-            String remark = String.format(
-                    Locale.ROOT,
-                    "%,d znodes with %,d bytes fill this server's share of the heap, so further data gets QUOTA_EXCEEDED; delete znodes, or raise -Xmx",
-                    tree.size(),
-                    tree.contentBytes());
-            host.journal().record("quorum-remark", remark);
-            LOGGER.warn("{}: {}", host.name(), remark);
-        }
+        warning.warnOnce(String.format(
+                Locale.ROOT,
+                "%,d znodes with %,d bytes fill this server's share of the heap, so further data gets QUOTA_EXCEEDED; delete znodes, or raise -Xmx",
+                tree.size(),
+                tree.contentBytes()));
         return true;
     }
 

@@ -26,6 +26,7 @@ final class WatchTable {
     private final Map<String, Map<Watcher, EnumSet<WatchMode>>> byPath = new TreeMap<>();
     private final Map<Watcher, TreeSet<String>> byWatcher = new LinkedHashMap<>();
     private int recursiveCount;
+    private long heapBytes;
 
     void add(String path, Watcher watcher, WatchMode mode) {
         EnumSet<WatchMode> modes = byPath.computeIfAbsent(path, each -> new LinkedHashMap<>())
@@ -33,7 +34,9 @@ final class WatchTable {
         if (modes.add(mode) && mode == WatchMode.RECURSIVE) {
             recursiveCount++;
         }
-        byWatcher.computeIfAbsent(watcher, each -> new TreeSet<>()).add(path);
+        if (byWatcher.computeIfAbsent(watcher, each -> new TreeSet<>()).add(path)) {
+            heapBytes += WatchLimit.bytesOf(path);
+        }
     }
 
     /** {@return whether the watcher has a watch of that mode; null means any mode} */
@@ -132,8 +135,8 @@ final class WatchTable {
             byPath.remove(path);
         }
         TreeSet<String> paths = byWatcher.get(watcher);
-        if (paths != null) {
-            paths.remove(path);
+        if (paths != null && paths.remove(path)) {
+            heapBytes -= WatchLimit.bytesOf(path);
         }
     }
 
@@ -162,6 +165,11 @@ final class WatchTable {
         SortedMap<Long, List<String>> paths = new TreeMap<>();
         byWatcher.forEach((watcher, watched) -> paths.put(watcher.session(), List.copyOf(watched)));
         return paths;
+    }
+
+    /** {@return the heap that all watches count} */
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** {@return the number of pairs of watcher and path} */

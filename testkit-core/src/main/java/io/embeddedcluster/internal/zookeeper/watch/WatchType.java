@@ -2,7 +2,7 @@ package io.embeddedcluster.internal.zookeeper.watch;
 
 import org.jspecify.annotations.Nullable;
 
-/** The type of watches that a client checks or removes. */
+/** The type of watches that a client sets, checks or removes. */
 public enum WatchType {
     CHILDREN(1),
     DATA(2),

@@ -16,4 +16,7 @@ public interface Watcher {
 
     /** {@return the session of the connection} */
     long session();
+
+    /** {@return whether the client is a node of the cluster, such as a broker} */
+    boolean isInternal();
 }

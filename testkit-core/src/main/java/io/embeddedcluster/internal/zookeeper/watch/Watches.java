@@ -4,7 +4,6 @@ import io.embeddedcluster.internal.zookeeper.tree.TreeChange;
 import io.embeddedcluster.internal.zookeeper.tree.Znode;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodePath;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodeTree;
-import io.embeddedcluster.internal.zookeeper.wire.AddWatchMode;
 import io.embeddedcluster.internal.zookeeper.wire.SetWatchesRequest;
 import io.embeddedcluster.internal.zookeeper.wire.WatchEvent;
 import io.embeddedcluster.internal.zookeeper.wire.WatchEventType;
@@ -24,25 +23,48 @@ public final class Watches implements TreeChange.Listener {
 
     private final WatchTable data = new WatchTable();
     private final WatchTable children = new WatchTable();
+    private final WatchLimit limit;
 
-    /** Sets a watch on a znode's data and existence, until the next event. */
-    public void watchData(String path, Watcher watcher) {
-        data.add(path, watcher, WatchMode.ONE_SHOT);
+    /** Begins without watches. */
+    public Watches(WatchLimit limit) {
+        this.limit = limit;
     }
 
-    /** Sets a watch on a znode's list of children, until the next event. */
-    public void watchChildren(String path, Watcher watcher) {
-        children.add(path, watcher, WatchMode.ONE_SHOT);
-    }
-
-    /** Sets a watch until the connection ends. A recursive watch has no events about lists of children. */
-    public void add(String path, Watcher watcher, AddWatchMode mode) {
-        if (mode == AddWatchMode.PERSISTENT_RECURSIVE) {
-            data.add(path, watcher, WatchMode.RECURSIVE);
-        } else {
-            data.add(path, watcher, WatchMode.PERSISTENT);
-            children.add(path, watcher, WatchMode.PERSISTENT);
+    /** Sets a watch of any type but {@code ANY}. Returns false if the heap has no room for it. */
+    public boolean add(String path, Watcher watcher, WatchType type) {
+        if (!watcher.isInternal()
+                && !contains(path, watcher, type)
+                && limit.refusesNew(heapBytes() + bytesOf(path, type))) {
+            return false;
         }
+        put(path, watcher, type);
+        return true;
+    }
+
+    /** A recursive watch has no events about lists of children. */
+    private void put(String path, Watcher watcher, WatchType type) {
+        switch (type) {
+            case CHILDREN -> children.add(path, watcher, WatchMode.ONE_SHOT);
+            case DATA -> data.add(path, watcher, WatchMode.ONE_SHOT);
+            case PERSISTENT -> {
+                data.add(path, watcher, WatchMode.PERSISTENT);
+                children.add(path, watcher, WatchMode.PERSISTENT);
+            }
+            case PERSISTENT_RECURSIVE -> data.add(path, watcher, WatchMode.RECURSIVE);
+            case ANY -> throw new IllegalArgumentException("type: ANY (expected: the type of one watch)");
+        }
+    }
+
+    private long heapBytes() {
+        return data.heapBytes() + children.heapBytes();
+    }
+
+    private static long bytesOf(List<String> paths, WatchType type) {
+        return paths.stream().mapToLong(path -> bytesOf(path, type)).sum();
+    }
+
+    private static long bytesOf(String path, WatchType type) {
+        return (type == WatchType.PERSISTENT ? 2 : 1) * WatchLimit.bytesOf(path);
     }
 
     /** {@return whether the watcher has a watch of this type} */
@@ -143,6 +165,16 @@ public final class Watches implements TreeChange.Listener {
         return new WatchEvent(type, path, change.zxid());
     }
 
+    /** {@return whether the heap has room for the watches that {@link #restore} would set} */
+    public boolean canRestore(SetWatchesRequest request, Watcher watcher) {
+        long bytes = bytesOf(request.data(), WatchType.DATA)
+                + bytesOf(request.exist(), WatchType.DATA)
+                + bytesOf(request.child(), WatchType.CHILDREN)
+                + bytesOf(request.persistent(), WatchType.PERSISTENT)
+                + bytesOf(request.recursive(), WatchType.PERSISTENT_RECURSIVE);
+        return watcher.isInternal() || !limit.refusesRestored(heapBytes() + bytes);
+    }
+
     /**
      * Sets the watches of a client that comes from another server. If a znode has changed since the last zxid that the client
      * has seen, the client gets the event at once instead of the watch. Persistent watches are always set.
@@ -155,7 +187,7 @@ public final class Watches implements TreeChange.Listener {
             } else if (node.mzxid() > request.relativeZxid()) {
                 replay(WatchEventType.NODE_DATA_CHANGED, path, node, watcher);
             } else {
-                watchData(path, watcher);
+                put(path, watcher, WatchType.DATA);
             }
         }
         for (String path : request.exist()) {
@@ -163,7 +195,7 @@ public final class Watches implements TreeChange.Listener {
             if (node != null) {
                 replay(WatchEventType.NODE_CREATED, path, node, watcher);
             } else {
-                watchData(path, watcher);
+                put(path, watcher, WatchType.DATA);
             }
         }
         for (String path : request.child()) {
@@ -173,11 +205,11 @@ public final class Watches implements TreeChange.Listener {
             } else if (node.pzxid() > request.relativeZxid()) {
                 replay(WatchEventType.NODE_CHILDREN_CHANGED, path, node, watcher);
             } else {
-                watchChildren(path, watcher);
+                put(path, watcher, WatchType.CHILDREN);
             }
         }
-        request.persistent().forEach(path -> add(path, watcher, AddWatchMode.PERSISTENT));
-        request.recursive().forEach(path -> add(path, watcher, AddWatchMode.PERSISTENT_RECURSIVE));
+        request.persistent().forEach(path -> put(path, watcher, WatchType.PERSISTENT));
+        request.recursive().forEach(path -> put(path, watcher, WatchType.PERSISTENT_RECURSIVE));
     }
 
     /** These events have no zxid. A client without the READ permission gets no event, but its watch is removed too. */

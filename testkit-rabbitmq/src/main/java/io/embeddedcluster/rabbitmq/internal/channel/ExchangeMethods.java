@@ -31,9 +31,9 @@ final class ExchangeMethods {
     private static final List<String> MATCH_MODES = List.of("all", "any", "all-with-x", "any-with-x");
 
     /**
-     * The share of the heap for the exchanges and bindings of a cluster. Each counts as 600 bytes on each node, beside six times its names and
-     * arguments, and 200 bytes for each word of its key and for each argument. So three nodes in a heap of 512 MB hold about 40,000 short bindings.
-     * A node refuses a further exchange or binding.
+     * The share of the heap that the exchanges and bindings of a cluster may fill. On each node, an exchange or binding counts as 600 bytes
+     * plus six times the size of its names and arguments. Each argument and each word of a binding key adds 200 bytes. So three nodes in a
+     * heap of 512 MB hold about 40,000 short bindings. Beyond the limit, a node refuses a new exchange or binding.
      */
     @Limit("RabbitMQ")
     private static final int ROUTING_PERCENT = 25;

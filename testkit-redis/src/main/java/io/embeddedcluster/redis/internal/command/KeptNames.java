@@ -12,16 +12,17 @@ import java.util.List;
 public final class KeptNames {
 
     /**
-     * The share of the heap for the subscriptions, the keys of {@code WATCH} and the prefixes of {@code CLIENT TRACKING} on all servers of a cluster.
-     * Each counts about 340 bytes more than its length. Beyond the limit, a command that would add some gets the error {@code OOM}, and adds none.
+     * The share of the heap that subscriptions, the keys of {@code WATCH} and the prefixes of {@code CLIENT TRACKING} may fill on all servers
+     * of a cluster. Each name counts as its length plus about 340 bytes. Beyond the limit, a command with new names gets the error
+     * {@code OOM}, and changes nothing. Sentinels can still subscribe.
      */
     @Limit("Redis")
     private static final int REQUESTED_PERCENT = 12;
 
     /**
-     * The share of the heap for the keys that all servers of a cluster track for the caches of their clients. Each counts about 340 bytes more than
-     * its length. Beyond half of this share, a server invalidates its oldest keys, as with {@code tracking-table-max-keys}. A single command, script or
-     * transaction that would exceed the whole share gets the error {@code OOM}.
+     * The share of the heap for the keys that all servers of a cluster track for client-side caching. Each key counts as its length plus
+     * about 340 bytes. If the keys fill half of this share, a server invalidates its oldest keys, as with {@code tracking-table-max-keys}. If
+     * one command, script or transaction would exceed the whole share, the client gets the error {@code OOM}.
      */
     @Limit("Redis")
     private static final int TRACKED_PERCENT = 20;

@@ -17,6 +17,7 @@ import io.embeddedcluster.internal.zookeeper.handler.WriteContext;
 import io.embeddedcluster.internal.zookeeper.handler.WriteResult;
 import io.embeddedcluster.internal.zookeeper.tree.TreeTransaction;
 import io.embeddedcluster.internal.zookeeper.tree.ZnodeTree;
+import io.embeddedcluster.internal.zookeeper.watch.WatchLimit;
 import io.embeddedcluster.internal.zookeeper.watch.Watcher;
 import io.embeddedcluster.internal.zookeeper.watch.Watches;
 import io.embeddedcluster.internal.zookeeper.wire.Acl;
@@ -146,7 +147,14 @@ class SequentialOverflowParityTest {
 
         private void read(ZkRequest request, JuteWriter out) {
             Reply result = handlers.read(
-                    new ReadContext(handlers.rules(), tree, new Watches(), new Nobody(), 1, List.of()), request);
+                    new ReadContext(
+                            handlers.rules(),
+                            tree,
+                            new Watches(new WatchLimit(1, _ -> {})),
+                            new Nobody(),
+                            1,
+                            List.of()),
+                    request);
             result.write(++xid, zxid, out);
         }
 
@@ -171,6 +179,11 @@ class SequentialOverflowParityTest {
         @Override
         public long session() {
             return 1;
+        }
+
+        @Override
+        public boolean isInternal() {
+            return false;
         }
     }
 }
