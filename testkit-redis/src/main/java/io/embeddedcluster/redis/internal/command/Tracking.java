@@ -60,7 +60,8 @@ public final class Tracking {
 
     /** Sets the mode of a client. It must have all prefixes of the client's present mode. */
     public void begin(ClientState client, TrackingMode mode) {
-        Set<Bytes> present = new LinkedHashSet<>(mode(client).map(TrackingMode::prefixes).orElse(List.of()));
+        Set<Bytes> present =
+                new LinkedHashSet<>(mode(client).map(TrackingMode::prefixes).orElse(List.of()));
         List<Bytes> added = mode.prefixes().stream()
                 .filter(prefix -> !present.contains(prefix))
                 .toList();
