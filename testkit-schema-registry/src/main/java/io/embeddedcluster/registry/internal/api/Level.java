@@ -1,7 +1,6 @@
 package io.embeddedcluster.registry.internal.api;
 
 import io.embeddedcluster.registry.internal.bridge.ParsedSchema;
-import io.embeddedcluster.registry.internal.store.Content;
 import io.embeddedcluster.registry.internal.store.Resolver;
 import io.embeddedcluster.registry.internal.store.Version;
 import java.util.ArrayList;
@@ -30,19 +29,18 @@ public enum Level {
     /**
      * Returns the reasons why a new schema is incompatible; an empty list if it is compatible.
      *
+     * @param type the {@code schemaType} of the new schema
      * @param earlier the versions to compare it with
      */
-    List<String> obstacles(Content candidate, List<Version> earlier, Resolver resolver) {
+    List<String> obstacles(String type, ParsedSchema candidate, List<Version> earlier, Resolver resolver) {
         List<Version> compared = this == NONE ? List.of() : earlier;
         List<String> obstacles = new ArrayList<>();
-        ParsedSchema parsed = null;
         for (Version version : compared) {
-            if (version.content().type().equals(candidate.type())) {
-                parsed = parsed == null ? resolver.parse(candidate) : parsed;
-                compare(parsed, version, resolver.parse(version.content()), obstacles);
+            if (version.content().type().equals(type)) {
+                compare(candidate, version, resolver.parse(version.content()), obstacles);
             } else {
                 obstacles.add(
-                        version + " has the schemaType " + version.content().type() + ", and not " + candidate.type());
+                        version + " has the schemaType " + version.content().type() + ", and not " + type);
             }
         }
         return obstacles.size() > MOST_REPORTED_OBSTACLES ? obstacles.subList(0, MOST_REPORTED_OBSTACLES) : obstacles;

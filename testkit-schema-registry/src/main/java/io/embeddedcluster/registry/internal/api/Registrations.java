@@ -34,7 +34,7 @@ record Registrations(Subjects subjects, Settings settings) {
     private static final int MOST_STORED_HEAP_PERCENT = 5;
 
     /** The schema of a request, as the registry would store it. */
-    private record Submitted(Content content, String identity) {}
+    private record Submitted(Content content, ParsedSchema schema) {}
 
     /** A known schema needs no write. So its registration also succeeds in a read-only subject, and while the brokers are down. */
     Outcome register(Call call) {
@@ -66,7 +66,7 @@ record Registrations(Subjects subjects, Settings settings) {
         requireRoomFor(content);
         Version added = isImport
                 ? imported(subject, number.orElseGet(() -> nextNumber(subject)), id.orElseThrow(), content)
-                : next(subject, number, content);
+                : next(subject, number, submitted);
         return Outcome.after(List.of(new Change.Put(added)), added.toJson());
     }
 
@@ -98,7 +98,7 @@ record Registrations(Subjects subjects, Settings settings) {
         Content content = new Content(
                 given.type(), normalizes ? schema.normalizedText() : schema.text(), references, given.metadata());
         // A normalized schema can have another identity than the given schema.
-        return new Submitted(content, (normalizes ? Resolver.of(subjects).parse(content) : schema).identity());
+        return new Submitted(content, normalizes ? Resolver.of(subjects).parse(content) : schema);
     }
 
     private Reference exact(Reference reference) {
@@ -119,7 +119,9 @@ record Registrations(Subjects subjects, Settings settings) {
      */
     private Optional<Version> find(Submitted submitted, String subject, boolean withDeleted) {
         Content content = submitted.content();
-        List<Version> candidates = subjects.withIdentity(subject, submitted.identity()).stream()
+        List<Version> candidates = subjects
+                .withIdentity(subject, submitted.schema().identity())
+                .stream()
                 .filter(version -> withDeleted || !version.isDeleted())
                 .filter(version -> version.content().type().equals(content.type())
                         && (content.metadata().isEmpty()
@@ -134,7 +136,8 @@ record Registrations(Subjects subjects, Settings settings) {
                 .or(() -> candidates.stream().findFirst());
     }
 
-    private Version next(String subject, Optional<Integer> askedNumber, Content given) {
+    private Version next(String subject, Optional<Integer> askedNumber, Submitted submitted) {
+        Content given = submitted.content();
         int number = nextNumber(subject);
         if (askedNumber.orElse(number) != number) {
             throw RegistryException.invalidSchema(
@@ -147,7 +150,7 @@ record Registrations(Subjects subjects, Settings settings) {
                 throw Resolver.missing(reference);
             }
         }
-        List<String> obstacles = obstacles(subject, given, toCompare(subject));
+        List<String> obstacles = obstacles(subject, submitted, toCompare(subject));
         if (!obstacles.isEmpty()) {
             throw new RegistryException(
                     Code.INCOMPATIBLE,
@@ -227,7 +230,7 @@ record Registrations(Subjects subjects, Settings settings) {
     }
 
     private Outcome verdict(Call call, List<Version> earlier) {
-        List<String> obstacles = obstacles(call.subject(), submitted(call).content(), earlier);
+        List<String> obstacles = obstacles(call.subject(), submitted(call), earlier);
         Map<String, Object> verdict = new TreeMap<>(Map.of("is_compatible", obstacles.isEmpty()));
         if (call.request().flag("verbose")) {
             verdict.put("messages", obstacles);
@@ -235,7 +238,8 @@ record Registrations(Subjects subjects, Settings settings) {
         return Outcome.of(verdict);
     }
 
-    private List<String> obstacles(String subject, Content content, List<Version> earlier) {
-        return settings.level(subject).obstacles(content, earlier, Resolver.of(subjects));
+    private List<String> obstacles(String subject, Submitted submitted, List<Version> earlier) {
+        return settings.level(subject)
+                .obstacles(submitted.content().type(), submitted.schema(), earlier, Resolver.of(subjects));
     }
 }
