@@ -122,6 +122,95 @@ class JsonSchemaTest {
         assertThat(parse(read).obstaclesToReading(parse(written))).isNotEmpty();
     }
 
+    /** Each row has two schemas that Confluent tells apart. Most of these changes refuse no further document. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {}                                                           | {then:{required:[pin]}}                     | can be anything
+            {type:object,else:{}}                                        | {type:[object,'null']}                      | no counterpart
+            {type:array}                                                 | {type:array,minContains:2}                  | #/minContains
+            {type:array,maxContains:5}                                   | {type:array,maxContains:4}                  | #/maxContains
+            {type:array,minContains:2,maxLength:9}                       | {type:array,minContains:2}                  | Confluent overlooks minContains
+            {closed,properties:{a:{$ref:'#/$defs/no'}},$defs:{no:false}} | {closed}                                    | #/properties/a is not allowed
+            {contains:{const:eur}}                                       | {modern,contains:{const:eur}}               | #/minContains
+            {enum:[0.5]}                                                 | {enum:[0.50]}                               | lacks the value 0.5
+            {const:{rate:0.5}}                                           | {modern,const:{rate:0.5}}                   | another value
+            {modern,properties:{}}                                       | {modern,properties:{note:{}}}               | can be anything
+            {modern,unevaluatedProperties:{}}                            | {modern,unevaluatedProperties:{anyOf:[{}]}} | can be anything
+            {modern,type:[number,integer],maximum:9}                     | {modern,type:[integer,number],maximum:9}    | no counterpart
+            {type:string,const:eur,connect.type:bytes}                   | {type:string,const:usd,connect.type:bytes}  | no counterpart
+            """)
+    void changeThatConfluentRefusesIsRefused(String written, String read, String obstacle) {
+        assertThat(parse(read).obstaclesToReading(parse(written))).anyMatch(reason -> reason.contains(obstacle));
+        assertThat(parse(read).obstaclesToReading(parse(read))).isEmpty();
+        assertThat(parse(written).obstaclesToReading(parse(written))).isEmpty();
+    }
+
+    /** Each row has an alternative, its wider successor, and another spelling of this successor. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {enum:[eur]}              | {enum:[usd,eur]}                        | {enum:[eur,usd]}
+            {minimum:2}               | {minimum:1.0}                           | {minimum:1}
+            {type:string,format:date} | {type:string,format:iban}               | {type:string}
+            {type:array,maxItems:3}   | {type:array,uniqueItems:false}          | {type:array}
+            {type:object,closed}      | {type:object,additionalProperties:true} | {type:object}
+            {type:[string]}           | {type:[string,'null']}                  | {anyOf:[{type:string},{type:'null'}]}
+            {items:{enum:[eur]}}      | {items:{enum:[usd,eur]}}                | {items:{enum:[eur,usd]}}
+            """)
+    void alternativesThatBecomeAlikeCountAsOne(String narrow, String wide, String other) {
+        ParsedSchema written = parse("{anyOf:[" + narrow + "," + other + "]}");
+        ParsedSchema read = parse("{anyOf:[" + wide + "," + other + "]}");
+        ParsedSchema titled = parse("{anyOf:[{title:Wide," + wide.substring(1) + "," + other + "]}");
+
+        assertThat(read.obstaclesToReading(written)).singleElement().asString().contains("1 members for the reader");
+        assertThat(read.obstaclesToReading(read)).isEmpty();
+        assertThat(titled.obstaclesToReading(written)).isEmpty();
+    }
+
+    @Test
+    void equalPartsOfAlternativesCountAsOneFromDraft2019On() {
+        String written = "anyOf:[{type:string,maxLength:3},{type:string,const:unknown}]}";
+        String read = "anyOf:[{type:string},{type:string,const:unknown}]}";
+
+        assertThat(parse("{" + read).obstaclesToReading(parse("{" + written))).isEmpty();
+        assertThat(parse("{modern," + read).obstaclesToReading(parse("{modern," + written)))
+                .singleElement()
+                .asString()
+                .contains("2 members for the reader, and 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            $defs:{sku:{type:string}} | false
+            $comment:draft            | false
+            examples:[{}]             | false
+            x-owner:billing           | false
+            title:Order               | true
+            $defs:{}                  | true
+            """)
+    void extraKeywordHidesThatAnObjectIsClosed(String keyword, boolean isCompatible) {
+        String order = "{modern,type:object,unevaluatedProperties:false," + keyword;
+        ParsedSchema written = parse(order + "}");
+        ParsedSchema read = parse(order + ",properties:{note:{type:string}}}");
+
+        assertThat(read.obstaclesToReading(written))
+                .hasSize(isCompatible ? 0 : 1)
+                .allMatch(reason -> reason.contains("Confluent overlooks unevaluatedProperties"));
+        assertThat(read.obstaclesToReading(read)).isEmpty();
+        assertThat(written.obstaclesToReading(read)).isNotEmpty();
+    }
+
+    @Test
+    void keywordsOfATypeImplyTheType() {
+        ParsedSchema order = parse("{properties:{total:{minimum:0}}}");
+
+        assertThat(parse("{type:object,properties:{total:{type:number,minimum:0}}}")
+                        .obstaclesToReading(order))
+                .isEmpty();
+        assertThat(parse("{properties:{total:{type:integer,minimum:0}}}").obstaclesToReading(order))
+                .isNotEmpty();
+        assertThat(parse("{type:array}").obstaclesToReading(order)).isNotEmpty();
+    }
+
     @Test
     void wrongGuessInsideOfACircleIsForgotten() {
         String shop = "{properties:{first:{anyOf:[{$ref:'#/$defs/order'},EXTRA]},second:{$ref:'#/$defs/line'}},$defs:{"

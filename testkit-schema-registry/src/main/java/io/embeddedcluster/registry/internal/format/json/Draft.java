@@ -40,6 +40,16 @@ enum Draft {
         return compareTo(V2019) < 0;
     }
 
+    /** {@return whether Confluent has a check for this value of {@code format}} From draft 2019 on, it checks no format. */
+    boolean checksFormat(String format) {
+        return switch (format) {
+            case "date-time", "email", "hostname", "ipv4", "ipv6", "uri" -> isBefore2019();
+            case "json-pointer", "uri-reference", "uri-template" -> this == V6 || this == V7;
+            case "date", "time", "regex", "relative-json-pointer" -> this == V7;
+            default -> false;
+        };
+    }
+
     boolean knows(String keyword) {
         return switch (keyword) {
             case "const", "contains", "propertyNames" -> this != V4;
@@ -49,8 +59,6 @@ enum Draft {
                     "dependentSchemas",
                     "unevaluatedProperties",
                     "unevaluatedItems",
-                    "minContains",
-                    "maxContains",
                     "prefixItems", // Confluent reads a schema of 2019 with the rules of 2020.
                     "$dynamicRef",
                     "$recursiveRef" -> !isBefore2019();

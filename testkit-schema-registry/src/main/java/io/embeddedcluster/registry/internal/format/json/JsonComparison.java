@@ -20,17 +20,22 @@ import java.util.Set;
 final class JsonComparison {
 
     private static final Set<Kind> LISTS_OF_VALUES = Set.of(Kind.ENUM, Kind.CONST);
+    private static final List<Obstacle> NOT_ALLOWED = List.of(() -> " is not allowed for the reader");
     private static final List<Obstacle> UNLIMITED_WRITER =
             List.of(() -> " can be anything for the writer, but not for the reader");
 
     private final Verdicts<Shape> verdicts = new Verdicts<>(this::compare);
     private final Map<Subschema, Shape> shapes = new LinkedHashMap<>();
     private final Map<Shape, List<Shape>> members = new LinkedHashMap<>();
+    private final MergedMembers merged = new MergedMembers();
     private final NamePatterns patterns = new NamePatterns(verdicts);
 
     /** {@return the reasons why the reader refuses some documents} */
     List<Obstacle> obstacles(Subschema reader, Subschema writer) {
         Shape read = shapeOf(reader);
+        if (read.kind() == Kind.NOTHING && writer.has(Subschema.REF)) {
+            return NOT_ALLOWED; // Confluent does not look whether the reference leads to the schema false.
+        }
         // Confluent does not search a new schema for an alternative that accepts everything.
         return writer.isMissing() && read.kind() != Kind.ANYTHING && read.kind() != Kind.NOTHING
                 ? UNLIMITED_WRITER
@@ -44,11 +49,13 @@ final class JsonComparison {
 
     /** {@return the obstacles in a keyword for the remaining properties or items} Confluent refuses a new schema there, even an empty schema. */
     List<Obstacle> obstaclesInRest(String keyword, Subschema read, Subschema written) {
-        boolean isNew = keyword.startsWith("unevaluated")
+        boolean isUnevaluated = keyword.startsWith("unevaluated");
+        boolean isNew = isUnevaluated
                 ? !read.isMissing() && written.isMissing()
                 : read.node().isObject() && written.withoutTrue().isMissing();
+        Subschema limit = isUnevaluated && shapeOf(written).kind() == Kind.ANYTHING ? written.anything() : written;
         return Obstacle.below(
-                "/" + keyword, isNew ? List.of(() -> " has a schema only for the reader") : obstacles(read, written));
+                "/" + keyword, isNew ? List.of(() -> " has a schema only for the reader") : obstacles(read, limit));
     }
 
     /** Counts work that compares no schemas. */
@@ -79,32 +86,42 @@ final class JsonComparison {
         if (reader.kind() == Kind.ANYTHING || writer.kind() == Kind.NOTHING) {
             return List.of();
         } else if (reader.kind() == Kind.NOTHING) {
-            return List.of(() -> " is not allowed for the reader");
+            return NOT_ALLOWED;
         } else if (reader.hasMembers() || writer.hasMembers()) {
             return compareMembers(reader, writer);
-        } else if (writer.kind() == Kind.ANYTHING) {
-            return UNLIMITED_WRITER;
         } else if (LISTS_OF_VALUES.contains(reader.kind()) && LISTS_OF_VALUES.contains(writer.kind())) {
             countEntries(reader.schema(), writer.schema());
             return ValueRules.obstaclesInValues(reader, writer);
-        } else if (reader.kind() != writer.kind()) {
-            return isConnectBytes(reader) && isConnectBytes(writer) ? List.of() : mismatch(reader, writer);
+        } else if (reader.kind() != writer.kind() && isConnectBytes(reader) && isConnectBytes(writer)) {
+            return List.of();
+        } else if (writer.kind() == Kind.ANYTHING) {
+            return UNLIMITED_WRITER;
+        } else if (reader.kind() != writer.kind() || (reader.isInteger() && !writer.isInteger())) {
+            return mismatch(reader, writer);
         }
-        boolean acceptsType = reader.type().isEmpty()
-                || reader.type().equals(writer.type())
-                || writer.type().equals("integer");
-        return acceptsType
-                ? compareKeywords(reader.kind(), reader.schema(), writer.schema())
-                : mismatch(reader, writer);
+        // The keywords of a type imply this type for Confluent, so a schema with properties may get "type": "object".
+        List<Obstacle> all = compareKeywords(reader.kind(), reader.schema(), writer.schema());
+        return all.isEmpty() ? compareWithoutOverlooked(reader, writer) : all;
+    }
+
+    private List<Obstacle> compareWithoutOverlooked(Shape reader, Shape writer) {
+        Subschema read = OverlookedKeywords.removedFrom(reader);
+        Subschema written = OverlookedKeywords.removedFrom(writer);
+        return read.equals(reader.schema()) && written.equals(writer.schema())
+                ? List.of()
+                : compareKeywords(reader.kind(), read, written).stream()
+                        .map(obstacle -> OverlookedKeywords.explained(
+                                obstacle, writer.schema().draft()))
+                        .toList();
     }
 
     private void countEntries(Subschema reader, Subschema writer) {
         verdicts.spendOnEntries(reader.entryCount() + writer.entryCount());
     }
 
-    /** Kafka Connect writes a decimal as a string or as a number, and reads both. */
+    /** Kafka Connect writes a decimal as a string or as a number, and reads both. The mark does not excuse a change of one part among several. */
     private static boolean isConnectBytes(Shape shape) {
-        return shape.schema().get("connect.type").asText().equals("bytes");
+        return shape.schema().get("connect.type").asText().equals("bytes") && shape.isWhole();
     }
 
     private static List<Obstacle> mismatch(Shape reader, Shape writer) {
@@ -118,54 +135,54 @@ final class JsonComparison {
             case OBJECT -> all.addAll(new ObjectRules(this, patterns, reader, writer).obstacles());
             case ARRAY -> all.addAll(new ArrayRules(this, reader, writer).obstacles());
             case NOT -> {
-                if (!obstaclesIn("not", writer, reader).isEmpty()) {
+                if (!obstaclesIn("not", /* reader= */ writer, /* writer= */ reader)
+                        .isEmpty()) {
                     all.add(() -> "/not excludes more for the reader than for the writer");
                 }
             }
-            case CONDITION -> {
-                if (!obstaclesIn("if", reader, writer).isEmpty()
-                        || !obstaclesIn("if", writer, reader).isEmpty()) {
-                    all.add(() -> "/if has another condition for the reader than for the writer");
-                }
-                all.addAll(obstaclesIn("then", reader, writer));
-                all.addAll(obstaclesIn("else", reader, writer));
-            }
+            case CONDITION -> all.addAll(reader.has("if") ? compareConditions(reader, writer) : List.of());
             default -> {}
         }
         return all;
     }
 
-    /** A shape without members counts as its own only member. */
+    private List<Obstacle> compareConditions(Subschema reader, Subschema writer) {
+        List<Obstacle> all = new ArrayList<>();
+        if (!writer.has("if")
+                || !obstaclesIn("if", reader, writer).isEmpty()
+                || !obstaclesIn("if", writer, reader).isEmpty()) {
+            all.add(() -> "/if has another condition for the reader than for the writer");
+        }
+        all.addAll(obstaclesIn("then", reader, writer));
+        all.addAll(obstaclesIn("else", reader, writer));
+        return all;
+    }
+
+    /**
+     * A shape without members counts as its own only member. Confluent splits and merges members. Its view alone would let real conflicts pass, so the members
+     * must also fit as they are written.
+     */
     private List<Obstacle> compareMembers(Shape reader, Shape writer) {
         List<Shape> read = membersOf(reader);
         List<Shape> written = membersOf(writer);
-        List<Shape> flatRead = flattened(reader, read);
-        List<Shape> flatWritten = flattened(writer, written);
+        List<Shape> mergedRead = merged.of(reader);
+        List<Shape> mergedWritten = merged.of(writer);
+        verdicts.spendOnEntries(read.size() + written.size());
         if (!mayCombine(
                 reader,
-                reader.isSingle() && flatRead.size() == 1,
+                reader.isSingle() && mergedRead.size() == 1,
                 writer,
-                writer.isSingle() && flatWritten.size() == 1)) {
+                writer.isSingle() && mergedWritten.size() == 1)) {
             return mismatch(reader, writer);
-        } else if (flatRead.equals(read) && flatWritten.equals(written)) {
+        } else if (mergedRead.equals(read) && mergedWritten.equals(written)) {
             return pair(reader, read, writer, written);
         }
-        List<Obstacle> ofWholeMembers = pair(
+        List<Obstacle> asWritten = pair(
                 reader,
-                reader.kind() == Kind.PARTS ? List.of(reader) : read,
+                reader.kind() == Kind.PARTS && writer.kind() != Kind.PARTS ? List.of(reader) : read,
                 writer,
-                writer.kind() == Kind.PARTS ? List.of(writer) : written);
-        return ofWholeMembers.isEmpty() ? pair(reader, flatRead, writer, flatWritten) : ofWholeMembers;
-    }
-
-    /** From draft 2019 on, Confluent takes each part of a member for a member of its own. That alone would let real conflicts pass, so both views must agree. */
-    private List<Shape> flattened(Shape shape, List<Shape> ofShape) {
-        verdicts.spendOnEntries(ofShape.size());
-        return shape.schema().draft().isBefore2019() || !shape.hasMembers()
-                ? ofShape
-                : ofShape.stream()
-                        .flatMap(member -> (member.kind() == Kind.PARTS ? membersOf(member) : List.of(member)).stream())
-                        .toList();
+                writer.kind() == Kind.PARTS && reader.kind() != Kind.PARTS ? List.of(writer) : written);
+        return asWritten.isEmpty() ? pair(reader, mergedRead, writer, mergedWritten) : asWritten;
     }
 
     /** Each member of the shorter list needs its own partner in the longer list. */

@@ -24,7 +24,7 @@ final class JsonDocument implements ParsedSchema {
             Set.of("properties", "patternProperties", "dependencies", "dependentSchemas", "definitions", "$defs");
 
     /** The keywords whose value is a schema, or a list of schemas. */
-    private static final Set<String> OF_SCHEMAS = Set.of(
+    static final Set<String> OF_SCHEMAS = Set.of(
             "additionalProperties",
             "items",
             "additionalItems",

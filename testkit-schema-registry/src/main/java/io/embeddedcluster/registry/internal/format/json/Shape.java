@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.embeddedcluster.registry.internal.bridge.RegistryException;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -50,7 +49,7 @@ record Shape(Subschema schema, Kind kind, String type) {
         ENUM("enum"),
         CONST("const"),
         NOT("not"),
-        CONDITION("if"),
+        CONDITION("if", "then", "else"),
         REFERENCE(Subschema.REF),
         ALL_OF("allOf"),
         ANY_OF("anyOf"),
@@ -64,6 +63,10 @@ record Shape(Subschema schema, Kind kind, String type) {
 
         Kind(String... keywords) {
             this.keywords = List.of(keywords);
+        }
+
+        static boolean anyHas(String keyword) {
+            return Stream.of(values()).anyMatch(kind -> kind.keywords.contains(keyword));
         }
 
         private static Kind ofType(String type) {
@@ -115,9 +118,25 @@ record Shape(Subschema schema, Kind kind, String type) {
                 .toList();
     }
 
+    /** {@return whether the shape stands for its whole schema, and not for one part or one of several types} */
+    boolean isWhole() {
+        return equals(of(schema));
+    }
+
+    /** {@return whether a keyword of the schema belongs to this part of it} */
+    boolean owns(String keyword) {
+        return kind == Kind.TYPES
+                ? typesOf(schema).stream().anyMatch(typed -> typed.owns(keyword))
+                : kind.keywords.contains(keyword) || (keyword.equals("type") && !type.isEmpty());
+    }
+
     /** {@return whether a value must fit each member} */
     boolean isIntersection() {
         return kind == Kind.ALL_OF || kind == Kind.PARTS;
+    }
+
+    boolean isInteger() {
+        return type.equals("integer");
     }
 
     boolean hasMembers() {
@@ -134,14 +153,21 @@ record Shape(Subschema schema, Kind kind, String type) {
         };
     }
 
-    /** {@return the shapes that this shape combines, without repetitions} */
+    /** {@return the shapes that this shape combines} */
     List<Shape> members() {
         if (kind == Kind.PARTS || kind == Kind.TYPES) {
             return kind == Kind.PARTS ? partsOf(schema) : typesOf(schema);
         }
-        Map<JsonNode, Shape> distinct = new LinkedHashMap<>();
-        schema.children(kind.keywords.getFirst()).forEach(member -> distinct.putIfAbsent(member.node(), of(member)));
-        return List.copyOf(distinct.values());
+        Set<JsonNode> seen = new LinkedHashSet<>();
+        return schema.children(kind.keywords.getFirst()).stream()
+                .map(Shape::of)
+                .filter(member -> seen.add(member.schema.node()) || member.isRepeatable())
+                .toList();
+    }
+
+    /** Before draft 2019, chance decides whether Confluent merges two equal members that have several parts. */
+    private boolean isRepeatable() {
+        return kind == Kind.PARTS && schema.draft().isBefore2019();
     }
 
     /** {@return the path from the schema to the members} */

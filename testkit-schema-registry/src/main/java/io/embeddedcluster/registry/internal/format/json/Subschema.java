@@ -1,7 +1,9 @@
 package io.embeddedcluster.registry.internal.format.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,8 +16,21 @@ record Subschema(JsonDocument document, JsonNode node, Draft draft) {
 
     /** {@return the value of a keyword; a missing node if the schema lacks the keyword, or if its draft ignores it} */
     JsonNode get(String keyword) {
-        boolean isHidden = draft.isBefore2019() && node.has(REF) && !keyword.equals(REF);
-        return isHidden || !draft.knows(keyword) ? MissingNode.getInstance() : node.path(keyword);
+        return !draft.knows(keyword) || isIgnored(keyword) ? MissingNode.getInstance() : node.path(keyword);
+    }
+
+    /** Before draft 2019, Confluent also compares keywords that have no effect, such as a {@code then} without an {@code if}. */
+    private boolean isIgnored(String keyword) {
+        if (draft.isBefore2019()) {
+            return node.has(REF) && !keyword.equals(REF);
+        }
+        return switch (keyword) {
+            case "then", "else" -> !node.has("if");
+            case "minContains", "maxContains" -> !node.has("contains");
+            case "additionalItems" -> !node.path("items").isArray();
+            case "properties", "patternProperties" -> node.path(keyword).isEmpty();
+            default -> false;
+        };
     }
 
     boolean has(String keyword) {
@@ -50,6 +65,12 @@ record Subschema(JsonDocument document, JsonNode node, Draft draft) {
     /** {@return this schema; a missing schema instead of {@code true}} */
     Subschema withoutTrue() {
         return node.booleanValue() ? anything() : this;
+    }
+
+    /** {@return a copy of this schema that lacks these keywords} */
+    Subschema without(List<String> keywords) {
+        ObjectNode copy = JsonNodeFactory.instance.objectNode().setAll((ObjectNode) node);
+        return at(copy.remove(keywords));
     }
 
     boolean isMissing() {
