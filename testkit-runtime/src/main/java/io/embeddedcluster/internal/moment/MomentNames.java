@@ -2,7 +2,9 @@ package io.embeddedcluster.internal.moment;
 
 import io.embeddedcluster.internal.text.Secrets;
 import io.embeddedcluster.internal.text.Shown;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** Writes keys and client ids so that they can stand in Java code and in a command line. */
@@ -24,10 +26,26 @@ public final class MomentNames {
     private static final String CUT = "[...]";
     private static final int MOST_CHARS = 80;
 
+    /** An exploration asks for the {@link #general} name of each request about ten times, on the event loop of the server. */
+    private static final Map<String, String> GENERAL_NAMES = new ConcurrentHashMap<>();
+
+    private static final int MOST_REMEMBERED_NAMES = 1_000;
+    private static final int MOST_REMEMBERED_CHARS = 300;
+
     private MomentNames() {}
 
     /** {@return a name without the parts that differ between two runs} Such a part can also be binary, as the length of a serialized key is. */
     static String general(String name) {
+        if (name.length() > MOST_REMEMBERED_CHARS) {
+            return withoutGeneratedParts(name);
+        }
+        if (GENERAL_NAMES.size() >= MOST_REMEMBERED_NAMES) {
+            GENERAL_NAMES.clear();
+        }
+        return GENERAL_NAMES.computeIfAbsent(name, MomentNames::withoutGeneratedParts);
+    }
+
+    private static String withoutGeneratedParts(String name) {
         return quotable(GENERATED.matcher(Secrets.hide(name)).replaceAll("#"));
     }
 
@@ -69,7 +87,7 @@ public final class MomentNames {
     }
 
     private static String quotable(String name) {
-        return readable(name).replaceAll("[\"\\\\]", "?");
+        return readable(name).replace('"', '?').replace('\\', '?');
     }
 
     /** {@return a name with a mark for its secrets, for its binary parts, and for an end that is cut off} */
