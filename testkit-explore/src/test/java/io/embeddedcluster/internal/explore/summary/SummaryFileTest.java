@@ -12,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +142,27 @@ class SummaryFileTest {
         assertThat(SummaryFile.json(summary))
                 .containsPattern(
                         "\"result\": \"(PASSED|FOUND|SAME_FAILURE|NOT_REPEATED|REACHED_THE_TEST|JUDGED_EARLY|UNKNOWN|NOT_REACHED|NOT_TRIED|SPARED)\"");
+    }
+
+    @Test
+    void theReferenceHasEachFieldAndEachClassOfResults() throws IOException {
+        List<Summary.Row> rows = Result.all().stream()
+                .map(result -> new Summary.Row("a", List.of(), result, "a", List.of("a"), "a", "a", 1))
+                .toList();
+        String json = SummaryFile.json(
+                new Summary("a", Shard.WHOLE, 3, Duration.ZERO, rows, "a", "a", List.of("a"), List.of("a"), true));
+        String page = Files.readString(Path.of("..", "docs", "reference", "formats.md"));
+
+        assertThat(find("(?m)(?:^\\||\\G,) `(\\w+)`", page)).isEqualTo(find("\"(\\w+)\":", json));
+        assertThat(find("`([A-Z_]+)`", page)).containsAll(find("\"(?:class|result)\": \"(\\w+)", json));
+    }
+
+    private static Set<String> find(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
     }
 
     @Test
