@@ -15,7 +15,6 @@ import io.embeddedcluster.redis.internal.wire.HeapCost;
 import io.embeddedcluster.redis.internal.wire.HeapMeter;
 import io.embeddedcluster.redis.internal.wire.Reply;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
 /**
@@ -53,11 +52,9 @@ final class HeapGuard {
     /** The bytes that each database has added to the budget. */
     private final long[] countedBytes;
 
+    private final HeapAccount data;
     private final HeapAccount clients;
     private boolean hasRefused;
-
-    /** A long script can still run on another thread when the run ends. */
-    private final AtomicBoolean isOver = new AtomicBoolean();
 
     /** The bytes of the replies so far, while a transaction runs. */
     private long transactionReplyBytes;
@@ -65,6 +62,7 @@ final class HeapGuard {
     HeapGuard(Host host, NodeSetup setup, List<Keyspace> databases, DataCopies copies, Effects effects) {
         this.host = host;
         this.budget = setup.heap();
+        this.data = new HeapAccount(budget.dataBytes());
         this.clients = new HeapAccount(budget.clientBytes());
         this.requestedNames = KeptNames.requested(new HeapAccount(budget.requestedBytes()));
         this.trackedKeys = KeptNames.tracked(new HeapAccount(budget.trackedBytes()));
@@ -76,12 +74,10 @@ final class HeapGuard {
 
     /** Must be called after each change of a database. */
     void count(int database) {
-        int factor = isOver.get()
-                ? 0
-                : !copies.replication().isReplica() ? budget.copyCount() : copies.isExactCopy() ? 0 : 1;
+        int factor = !copies.replication().isReplica() ? budget.copyCount() : copies.isExactCopy() ? 0 : 1;
         long bytes = databases.get(database).heapBytes() * factor;
         if (bytes != countedBytes[database]) {
-            budget.dataBytes().addAndGet(bytes - countedBytes[database]);
+            data.add(bytes - countedBytes[database]);
             countedBytes[database] = bytes;
         }
     }
@@ -98,8 +94,7 @@ final class HeapGuard {
         clients.close();
         requestedNames.close();
         trackedKeys.close();
-        isOver.set(true);
-        countAll();
+        data.close();
     }
 
     /** @throws CommandException if a command of a client, a transaction or a script must not run */
@@ -147,7 +142,7 @@ final class HeapGuard {
     }
 
     private void requireFree(long bytes) {
-        long usedBytes = budget.dataBytes().get();
+        long usedBytes = data.clusterBytes();
         if (usedBytes + bytes > MOST_DATA_BYTES) {
             throw refusal(usedBytes, bytes);
         }
