@@ -8,6 +8,10 @@ import io.embeddedcluster.world.World;
  * The handles of the servers that stand in for the containers and the {@code @EmbeddedKafka} of a test. A test needs them only to inject faults itself.
  * The faults end with the test, and those of a {@code @BeforeAll} method with its class.
  *
+ * <p>If your project uses this class, the testkit assumes that you want to inject faults into its own servers. A Redis or Valkey container then no
+ * longer stays in Docker because of its release. The testkit looks for such a use in the folders of the class path, not in jars. To keep an image in
+ * Docker anyway, name it in {@code embeddedcluster.dropIn.docker}.
+ *
  * <p>Threading: the thread of the test.
  *
  * <pre>{@code

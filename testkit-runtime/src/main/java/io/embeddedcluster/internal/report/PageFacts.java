@@ -35,6 +35,10 @@ record PageFacts(
         boolean hasStored,
         List<StoredPlace> stored) {
 
+    // Reference reports#marks-of-the-timeline: a small tick | an event inside the cluster, such as the election of a
+    // leader
+    // Reference reports#marks-of-the-timeline: a triangle | an event inside the cluster that indicates a problem, such
+    // as an expired session
     /** The parts of a {@link JournalEntry} that the scripts read. */
     record Entry(long sequence, long clusterMillis, String node, String kind, String detail, boolean isByTest) {
 
@@ -49,6 +53,7 @@ record PageFacts(
         }
     }
 
+    // Reference reports#marks-of-the-timeline: a hatched bar | the node is down or paused
     /** The states of one node or group over time. */
     record Lane(String name, List<Span> spans) {}
 }

@@ -25,6 +25,10 @@ final class PageFactsReader {
     @Limit("Explorations")
     static final int MAX_OPERATIONS = 200_000;
 
+    // Reference reports#size-limits-of-the-pages: the details of one fault, on the page of an exploration | The page
+    // keeps one run with this fault: its timeline, with at most 3,000 client operations and 3,000 cluster events around
+    // the fault. If the test has passed, the page shows neither the problems that the history has found nor the tab
+    // "Story".
     /** The page of an exploration has many runs. So it has only this many operations and entries of each run with faults. */
     static final int MAX_OF_A_CASE = 3_000;
 
@@ -51,6 +55,9 @@ final class PageFactsReader {
         this.depth = depth;
     }
 
+    // Reference reports#the-page-of-a-run: To see the requests of clients on the page, let the test [record
+    // them](../checks.md#histories), for example with `@EmbeddedCluster(history = true)`. Without this recording, the
+    // page shows only faults, nodes, and the members of consumer groups.
     PageFacts read(String title, String failure, long beginMicros) {
         List<Operation> operations = orElse("The operations of the clients", timeline::operations, List.of());
         List<JournalEntry> journal = journal();
@@ -59,6 +66,9 @@ final class PageFactsReader {
         List<Finding> findings =
                 hasPassed ? List.of() : orElse("The findings", () -> findingsSince(beginMicros), List.of());
         List<Lane> nodes = NodeLanes.of(orElse("The nodes", timeline::nodeNames, List.of()), journal, endMicros);
+        // Reference reports#marks-of-the-timeline: "1 fault, then 2 disturbances" in the header | After the injected
+        // fault, two more things went wrong, such as a node that went down. The page cannot know whether they are parts
+        // of the first fault, or further faults
         List<Span> faults = FaultSpans.of(journal, nodes, endMicros, timeline::microsOf);
         long middleMicros = LongStream.concat(
                         faults.stream()
@@ -102,6 +112,10 @@ final class PageFactsReader {
         }
     }
 
+    // Reference reports#marks-of-the-timeline: a number in a circle | a [finding](../checks.md#histories): a problem
+    // that the recorded requests of the clients show, such as a record that was delivered twice
+    // Reference reports#marks-of-the-timeline: a letter in a circle | an event that has caused the problem whose
+    // numbered circle you have selected
     /** Earlier findings belong to other tests of the cluster. */
     private List<Finding> findingsSince(long beginMicros) {
         return timeline.findings().stream()
@@ -136,6 +150,8 @@ final class PageFactsReader {
                 .reduce(timeline.nowMicros(), Math::max);
     }
 
+    // Reference reports#size-limits-of-the-pages: the timeline of a run | It shows [a limited number of client
+    // operations](limits.md#explorations).
     /** {@return the items around a time} */
     private <T> List<T> limited(String name, List<T> all, ToLongFunction<T> micros, long middleMicros) {
         int most = depth == Depth.WHOLE || depth == Depth.COMPARED ? MAX_OPERATIONS : MAX_OF_A_CASE;

@@ -19,6 +19,8 @@ public final class PageParts {
 
     private PageParts() {}
 
+    // Reference reports#the-page-of-a-run: The page needs no network, so you can keep it as a CI artifact. If your CI
+    // server blocks JavaScript in artifacts, as Jenkins does, download the page before you open it.
     /** Writes the page with its styles and scripts, and without any facts. */
     public static void writeFrame(OutputStream out) throws IOException {
         out.write(bytes(inline(inline(resource("page.html"), STYLE, "style"), SCRIPT, "script")));

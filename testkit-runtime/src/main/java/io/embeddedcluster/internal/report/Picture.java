@@ -67,6 +67,9 @@ public record Picture(String packed) implements Serializable {
         }
     }
 
+    // Reference reports#the-page-of-a-run: The page of a run contains data of your test: the names of clients and
+    // topics, the [work that your application has reported](../checks.md#effects), and the first characters of keys,
+    // values and messages. The testkit hides [secrets](#secrets) such as passwords.
     /** {@return facts in the form that the scripts of a page read, without secrets} */
     public static String pack(Record facts) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();

@@ -12,6 +12,8 @@ import java.io.OutputStream;
  */
 public record Report(String title, String failure, long beginMicros) {
 
+    // Reference reports#the-page-of-a-run: The testkit writes the page next to the test reports of the build. It does
+    // so automatically only for JUnit Jupiter tests.
     /** Writes the page. Leaves the stream open. */
     public void write(Timeline timeline, OutputStream out) throws IOException {
         write(timeline, Picture.NONE, out);

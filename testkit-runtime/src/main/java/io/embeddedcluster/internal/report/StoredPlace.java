@@ -12,6 +12,10 @@ import java.util.Map;
  */
 record StoredPlace(String name, int count, List<String> values) {
 
+    // Reference reports#size-limits-of-the-pages: the comparison of the data, in the tab "Story" | The tab shows at
+    // most three tables, keys or znodes, with 12 values of each. It shows a table, key or znode only if the failure
+    // names it, or if its size differs from the run without faults. It chooses among at most 3,000 values of a run. A
+    // row with a random id always appears as different.
     static final int MOST_VALUES_OF_A_RUN = 3_000;
 
     /** The smallest places get the room first. */

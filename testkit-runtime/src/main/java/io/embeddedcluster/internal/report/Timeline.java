@@ -19,6 +19,8 @@ public interface Timeline {
     /** {@return the present state of all nodes in some lines} */
     String describe();
 
+    // Reference reports#marks-of-the-timeline: a fold, marked `≈` | a long period that is drawn shorter, because it
+    // contains only repeated events such as heartbeats. Click it to expand it
     /** {@return the present time} */
     long nowMicros();
 
@@ -34,17 +36,26 @@ public interface Timeline {
     /** {@return whether some nodes record the operations of clients} */
     boolean isRecording();
 
+    // Reference reports#marks-of-the-timeline: the lane "latency" | the duration of each request. For a fetch, this
+    // includes the time that the broker waited for records
     /** {@return the operations and effects, sorted by their beginning} */
     List<Operation> operations();
 
     /** {@return the findings, the most serious first} */
     List<Finding> findings();
 
+    // Reference reports#size-limits-of-the-pages: the path of a lost or doubled message, in the tab "Story" | The tab
+    // can show this path only for the first 1,000 messages of a cluster. It cannot show the path of a Kafka record in a
+    // lost batch of more than 1 KiB. With real Kafka or Redis servers, the tab shows only the [effects that your
+    // application has reported](../checks.md#effects).
     /** {@return the ways of the messages through the topics and queues} */
     default List<MessageStory> stories() {
         return List.of();
     }
 
+    // Reference reports#marks-of-the-timeline: lanes such as "orders: acknowledged" | a bar chart of the records per
+    // second that the testkit's [load generator](../checks.md#traffic) has handled. A gap means that no record got
+    // through. The height of a bar is the square root of the rate
     /** {@return the rates of the traffic that the test has made} */
     default List<Rate> rates() {
         return List.of();

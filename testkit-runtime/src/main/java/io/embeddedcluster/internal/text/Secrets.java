@@ -18,6 +18,11 @@ public final class Secrets {
     /** Stands in the place of a secret. */
     public static final String HIDDEN = "[hidden]";
 
+    // Reference reports#secrets: the value after a name that ends with a word such as `password`, `secret`, `token`,
+    // `credentials`, `authorization`, `cookie`, `api key` or `private key` | `client_secret=…` in a form or a query,
+    // `"accessToken":"…"` in JSON, `<password>…` in XML, the header `X-Api-Key: …`
+    // Reference reports#secrets: the content of a column, a Redis key, a field of a hash or a znode, if its name
+    // suggests a secret | the column `password_hash`, the key `shop:api-token`
     /** The last words of a name decide, so {@code token_type} and {@code author} are no secrets. Nor are the tokens that only mark a position. */
     private static final Pattern NAME = Pattern.compile(
             "(?:password|passwd|passphrase|pwd|secret|credentials?|authorization|cookie"
@@ -35,17 +40,23 @@ public final class Secrets {
     /** Longer than each ending that {@link #NAME} knows. */
     private static final int DECIDING_CHARS = 40;
 
+    // Reference reports#secrets: the value of a server config that the testkit refuses and quotes in its error, if the
+    // name of the config has a part such as `key`, `sasl` or `auth` | `ssl.keystore.key`
     /** The name of a refused config can be misspelled, so a part of a word is enough. */
     private static final Pattern IN_CONFIG_NAME =
             Pattern.compile("(?i)pas[sw]|pwd|secret|jaas|sasl|key|store|token|credential|digest|auth|user_|licen[cs]e");
 
     private static final Pattern IN_CONFIG_VALUE = Pattern.compile("(?i)password|secret|-----BEGIN|://[^/]*@");
 
+    // Reference reports#secrets: the arguments of a Redis command that can contain a password | `AUTH`, `HELLO`, `ACL`,
+    // `CONFIG SET`, `MIGRATE`, `SENTINEL SET`
     private static final Pattern REDIS_COMMAND =
             Pattern.compile("auth|hello|migrate|acl\\|.*|config\\|[gs]et|sentinel\\|(set|config)");
 
     private static final String SQL_TEXT = "(?:E?'((?:[^'\\\\\\n]|''|\\\\.)*+)|\\$\\$([^$\\n]*+))";
 
+    // Reference reports#secrets: a text with the form of a secret | the password in a URL, `Bearer …`, a JWT, a private
+    // key in PEM, the options of a JAAS line, `PASSWORD '…'` and `IDENTIFIED BY '…'` in SQL
     private static final List<Form> FORMS = List.of(
             new Form(
                     "private key",
@@ -95,6 +106,9 @@ public final class Secrets {
 
     private Secrets() {}
 
+    // Reference reports#secrets: The testkit recognizes a secret only by its name or its form. So a password in a field
+    // with a harmless name stays readable. Ordinary data stays readable too, such as the key of a record, or the fields
+    // `author` and `nextPageToken`.
     /** {@return whether a field, header, column or key with this name holds a secret} */
     public static boolean isName(String name) {
         String end = name.substring(Math.max(0, name.length() - DECIDING_CHARS));
@@ -144,6 +158,11 @@ public final class Secrets {
                 : name + "=" + value;
     }
 
+    // Reference reports#secrets: Only the output changes. When the testkit compares two requests, it still uses their
+    // real values.
+    // Reference reports#secrets: The testkit hides nothing in the values that it returns to your test, such as a record
+    // that the test reads. Outside of an exploration, it also does not change what your test prints, or the messages of
+    // your assertions.
     /** {@return a text of an application or a client without its secrets} */
     public static String hide(String text) {
         return NamedValues.hide(REDIS_LOGIN.hide(hideForms(text), text.toLowerCase(Locale.ROOT)), true);

@@ -19,6 +19,8 @@ public final class Shown {
     /** Control characters, the further line breaks of Unicode, and the marks that turn the direction of writing. */
     private static final String CONTROLS = "\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069";
 
+    // Reference reports#names: The testkit prints `?` for each control character, and for the first character of a
+    // command such as `::error::` or `##[error]`.
     /** GitHub obeys {@code ::error} at the start of a line. GitHub, Azure and TeamCity obey {@code ##[}, {@code ##vso[} and {@code ##teamcity[} anywhere. */
     private static final String COMMANDS =
             "(?<![\\w:\\[\\])>]):(?=:[A-Za-z])|#(?=#(?:vso|teamcity)?\\[(?!bytes]|hidden]|\\.\\.\\.]))";
@@ -46,6 +48,8 @@ public final class Shown {
         return withoutCommands(IN_LINE, Secrets.hide(value));
     }
 
+    // Reference reports#secrets: The testkit also hides secrets in the log and the exceptions of your application, if
+    // it quotes them or writes them into a file.
     /** {@return the log or the failure of an application, with its line breaks, and without its colors} */
     public static String output(String output) {
         return withoutCommands(IN_LINES, Secrets.hide(COLOR.matcher(output).replaceAll("")));
@@ -59,6 +63,8 @@ public final class Shown {
         return isPlain ? text : unwanted.matcher(text).replaceAll("?");
     }
 
+    // Reference reports#names: You can still copy the Java code from a bug report, and the suggested line for
+    // `accepted-finds.txt`. Both work even if they contain `?` or `[hidden]`.
     /** {@return a literal of Java with exactly this text} It has escapes instead of question marks, and hides nothing. */
     public static String literal(String text) {
         return '"'

@@ -12,6 +12,8 @@ public final class ListenerChange {
 
     private ListenerChange() {}
 
+    // Reference drop-in#commands: `kafka-configs` | only the change of `advertised.listeners`, because Testcontainers
+    // 1.16 and 1.17 make this call when they start a broker
     /** {@return the program for one broker, which gives the new listeners to a function} */
     public static Program of(int brokerId, Consumer<String> advertise) {
         return call -> {

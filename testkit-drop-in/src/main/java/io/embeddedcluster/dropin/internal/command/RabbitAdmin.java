@@ -23,6 +23,8 @@ import java.util.TreeSet;
 public final class RabbitAdmin {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
+    // Reference drop-in#commands: `rabbitmqadmin`, `rabbitmq-plugins` | `rabbitmqadmin declare` of a binding, exchange,
+    // permission, policy, queue, user or virtual host, and `rabbitmq-plugins enable`
     /** For each kind of object, its list in the definitions, and the defaults of its fields. */
     private static final Map<String, String> KINDS = Map.of(
             "queue", "{queues: [{durable: true, auto_delete: false, arguments: {}}]}",

@@ -75,6 +75,9 @@ public final class RabbitCtl {
         return call -> new RabbitCtl(rabbit, call).run();
     }
 
+    // Reference drop-in#commands: `rabbitmqctl`, `rabbitmq-diagnostics` | the commands for virtual hosts, users,
+    // permissions, policies and queues, and `list_…`, `check_…`, `ping`, `stop_app` and `start_app`. A command that
+    // changes something prints nothing, and `status` prints only one line
     private Output run() {
         String command = options.words().stream().findFirst().orElse("");
         if (options.value("--formatter")

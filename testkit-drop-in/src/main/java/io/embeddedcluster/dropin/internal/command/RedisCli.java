@@ -20,6 +20,8 @@ public final class RedisCli implements Program {
     /** Makes the program. */
     public RedisCli() {}
 
+    // Reference drop-in#commands: `redis-cli`, `valkey-cli` | one Redis command that has one reply, with the options
+    // `-h`, `-p`, `-n`, `-a`, `--user`, `-c` and `-e`
     @Override
     public Output run(Invocation call) {
         List<String> all = call.arguments();

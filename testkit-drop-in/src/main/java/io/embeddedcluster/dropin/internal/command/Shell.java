@@ -14,6 +14,9 @@ import java.util.TreeMap;
 
 /** Runs one command of {@code docker exec}. It starts no process. */
 public final class Shell {
+    // Reference drop-in#commands: `psql`, `pg_isready` | SQL after `-c`, or after `-f` in a `*.sql` file that you have
+    // copied into the container. The options `-U`, `-d`, `-t`, `-A`, `-F`, `-q` and `ON_ERROR_STOP` work. The backslash
+    // commands of psql do not
     private final Map<String, Program> programs = new TreeMap<>(TextTools.ALL);
 
     /** @param ofImage by their names, without a folder and without {@code .sh} */
@@ -23,6 +26,8 @@ public final class Shell {
         programs.put("bash", call -> runScript(call, true));
     }
 
+    // Reference drop-in#refusals-and-errors: a mistake in a command that the test runs in the container | The command
+    // prints an error. It exits with the code of the real program, or else with 1
     /**
      * Runs a command. A wrong value ends the program with the exit code 1.
      *
@@ -65,6 +70,9 @@ public final class Shell {
         } catch (WrongInputException | NumberFormatException | JsonParseException error) {
             return Output.failure(1, name + ": " + error.getMessage());
         } catch (IllegalArgumentException lack) {
+            // Reference drop-in#what-you-can-ignore: the name of a program, such as `apk` | If the test runs this
+            // program in the container, nothing happens, and the call succeeds without output. Without the entry, the
+            // testkit would refuse the call
             if (Settings.ignores(name)) {
                 return Output.NONE;
             }
@@ -75,6 +83,9 @@ public final class Shell {
         }
     }
 
+    // Reference drop-in#commands: `sh -c`, `bash -c` | simple scripts with quotes, variables, lists of commands, pipes,
+    // `$(seq 0 9)`, `2>&1` and `>/dev/null`, and in bash `{0..9}`. They can call `grep`, `wc -l`, `head`, `tail`,
+    // `cat`, `echo` and `exit`. They cannot write into a file
     private Output runScript(Invocation call, boolean isBash) {
         Options options = new Options(call.arguments(), "-c|-l", "");
         if (!options.has("-c")) {

@@ -19,6 +19,8 @@ import org.testcontainers.containers.wait.strategy.WaitAllStrategy;
 
 /** The containers in the fields of a test, of its class, and of the classes around it. */
 public record ContainerFields(ExtensionContext context) {
+    // Reference drop-in#what-you-can-ignore: `waits` | Without Docker, the testkit skips the wait strategies of all
+    // containers in fields with `@Container`
     /** The name under which the user ignores the waits of served containers. */
     static final String WAITS = "waits";
 

@@ -130,6 +130,9 @@ record ContainerSpec(JsonObject json) {
                 .toList();
     }
 
+    // Reference drop-in#all-served-containers: files that you bind or copy into the container | The testkit only reads
+    // them. It imitates the commands of the container, so they start no process and write no file on your machine. The
+    // exception is [PostgreSQL](databases.md#refused-statements), which is a real process
     /** {@return the files of this machine that the test binds into the container, by their paths in the container} */
     Map<String, byte[]> boundFiles() {
         Map<String, byte[]> files = new LinkedHashMap<>();

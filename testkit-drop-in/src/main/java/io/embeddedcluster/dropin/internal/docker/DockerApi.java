@@ -94,6 +94,8 @@ final class DockerApi implements DockerHttpClient {
                 : real.map(docker -> docker.pass(request)).orElseGet(() -> Answer.failure(placement.refusal(image)));
     }
 
+    // Reference drop-in#limits: `Testcontainers.exposeHostPorts` | This method starts a container of its own, so it
+    // needs Docker
     private Response create(Call call) {
         ImageName image = new ContainerSpec(call.json()).image();
         if (placement.serves(image)) {

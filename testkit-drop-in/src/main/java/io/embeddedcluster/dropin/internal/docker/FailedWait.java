@@ -19,6 +19,9 @@ final class FailedWait {
                 .isPresent();
     }
 
+    // Reference drop-in#all-served-containers: a wait strategy that waits for a log line | The testkit's server logs
+    // the usual lines of a start, so the usual strategies work. If your strategy expects another line, it fails at its
+    // timeout, and the failure lists the logged lines
     static String explain(ServedContainer container, Placement placement) {
         ImageName image = container.image();
         return "testkit-drop-in serves " + image + ", and cannot satisfy this wait"

@@ -16,6 +16,8 @@ record Identity(String id, String name, String hostName, String address, Contain
     private static final int ADDRESS_COUNT = 253;
     private static final AtomicInteger COUNT = new AtomicInteger();
 
+    // Reference drop-in#all-served-containers: the IP address of the container | It is a made-up address in
+    // 192.0.2.0/24. Only other containers that the testkit has replaced can reach it
     static Identity of(ContainerSpec spec, Optional<String> name) {
         String id = (UUID.randomUUID().toString() + UUID.randomUUID()).replace("-", "");
         String shortId = id.substring(0, SHORT_ID_LENGTH);

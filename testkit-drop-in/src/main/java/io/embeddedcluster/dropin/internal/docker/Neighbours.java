@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Learns from the ordinary tests which brokers no other container of their network needs. Threading: any thread. */
+/**
+ * Learns from the ordinary tests which brokers no other container of their network needs. A broker is not needed if its network has only databases and
+ * brokers of other systems, such as Redis beside Kafka. Kafka and ZooKeeper are one system here. Threading: any thread.
+ */
 final class Neighbours {
     private final Map<String, Container> inDocker = new HashMap<>();
     private final Set<String> moved = new TreeSet<>();
@@ -48,6 +51,10 @@ final class Neighbours {
         inDocker.values().forEach(each -> needed.add(each.image().repository()));
     }
 
+    // Reference drop-in#links-to-brokers-in-docker: a broker in a `Network` that no other container needs | An
+    // exploration replaces this broker with the testkit's server in its [extra JVMs](exploration.md#slower-modes), so
+    // that it can try all faults and skip idle time. To keep the real broker, name its image in
+    // `embeddedcluster.dropIn.docker`
     /** {@return the setting with which a worker serves the brokers that no container needs} */
     synchronized Map<String, String> settingOfWorkers() {
         List<String> names = moved.stream()

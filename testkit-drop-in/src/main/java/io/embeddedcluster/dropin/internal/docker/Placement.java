@@ -24,6 +24,9 @@ record Placement(Optional<RealDocker> real) {
                         && !(real.isPresent() && Images.prefersDocker(image)));
     }
 
+    // Reference drop-in#what-you-can-ignore: an image for which the testkit has no server, such as `mailhog/mailhog` |
+    // Without Docker, the test gets an empty dummy container, whose ports close each connection. If the container is in
+    // a field with `@Container`, the testkit also skips its wait strategy
     boolean isEmpty(ImageName image) {
         return real.isEmpty() && image.isAmong(Settings.ignored());
     }
@@ -34,6 +37,9 @@ record Placement(Optional<RealDocker> real) {
                 : Images.find(recipe.image()).orElseThrow().apply(recipe);
     }
 
+    // Reference drop-in#containers-that-run-in-docker: every container, if Docker runs on another host and [the
+    // testkit's proxies](#links-to-brokers-in-docker) are off | Testcontainers would look for the ports of the
+    // testkit's servers on that other host
     /** {@return why an image goes to Docker although the testkit usually serves it} */
     Optional<String> reasonForDocker(ImageName image) {
         if (image.isAmong(Settings.dockerImages())) {
@@ -55,6 +61,9 @@ record Placement(Optional<RealDocker> real) {
                 + Images.lack(image).map(lack -> " (expected: " + lack + ")").orElse("") + "." + wayOut(image);
     }
 
+    // Reference drop-in#refusals-and-errors: a mistake that the real server would reject too, such as a syntax error in
+    // a script | Without Docker, the test fails, even if its class has `disabledWithoutDocker`. The message says `has
+    // an error`, and names the place
     /** {@return the message for a part of a container} An error of the user gets no advice, and skips no test. */
     String refusal(ImageName image, IllegalArgumentException reason) {
         if (WrongInputException.isBehind(reason)) {

@@ -79,6 +79,10 @@ record RealDocker(DockerClientProviderStrategy strategy, DockerClientImpl client
         return host().equals("localhost") || host().equals("127.0.0.1");
     }
 
+    // Reference drop-in#links-to-brokers-in-docker: Docker runs on another host, as in a CI job inside a container |
+    // `getHost()` returns `localhost`, and the testkit's proxies forward each mapped TCP port to Docker's host. Other
+    // containers cannot reach these proxies, so connect containers to each other through a `Network`, not through
+    // mapped ports
     /** {@return whether each published port of another host has a port of ours in front of it} */
     boolean isRelayed() {
         return Holder.RELAYS && !isLoopback();

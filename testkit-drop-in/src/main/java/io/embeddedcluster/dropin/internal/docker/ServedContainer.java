@@ -208,6 +208,9 @@ final class ServedContainer implements Surroundings, Surroundings.Neighbour {
         return ports.keySet().stream().filter(port -> !served.contains(port)).toList();
     }
 
+    // Reference drop-in#all-served-containers: a port of a feature that the testkit lacks, such as a REST proxy or MQTT
+    // | The port answers each client with the HTTP status 501 and an explanation. The first line that the container
+    // prints names this port
     private void refuseMissingPorts() {
         for (int port : missingPorts()) {
             Objects.requireNonNull(ports.get(port))
@@ -277,6 +280,8 @@ final class ServedContainer implements Surroundings, Surroundings.Neighbour {
         Served.requireNoDefect();
     }
 
+    // Reference drop-in#postgresql-without-docker: you kill, stop or pause the container | Only the connections break
+    // or freeze. The PostgreSQL process keeps running
     /** An exploration still looks at the cluster of a container that the test method has closed. */
     synchronized void stop(boolean isKill) {
         ports.values().forEach(ForwardedPort::shut);

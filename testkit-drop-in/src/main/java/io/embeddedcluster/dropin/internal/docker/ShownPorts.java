@@ -44,6 +44,8 @@ final class ShownPorts {
         }
     }
 
+    // Reference drop-in#links-to-brokers-in-docker: a singleton container, which all classes share | An exploration
+    // does not start it again for each run, so it keeps the data of earlier runs
     private Optional<String> open(int port, String server) {
         closings.add(OwnPorts.addAnyContainer(Relay.resolveUpstream(server)));
         Optional<String> link =
@@ -65,6 +67,12 @@ final class ShownPorts {
         return relay.address();
     }
 
+    // Reference drop-in#links-to-brokers-in-docker: `embeddedcluster.explore=true` turns these proxies on. If you use
+    // `@ExploreTest` or `DropIn.world()` instead, turn them on with `embeddedcluster.dropIn.links=true`.
+    // Reference drop-in#links-to-brokers-in-docker: A Redis or Valkey container that stays in Docker only because of
+    // its release gets a proxy by default.
+    // Reference drop-in#links-to-brokers-in-docker: possible faults | The testkit can disturb requests and connections,
+    // and kill your application. It cannot kill the broker, fail it over, or read its data
     /** An image that only its release has sent to Docker keeps its faults in an ordinary build. */
     private Optional<String> linkBroker(ContainerSpec known, int port, String server) {
         if (!Settings.linksBrokers()
@@ -85,6 +93,12 @@ final class ShownPorts {
                 });
     }
 
+    // Reference drop-in#databases: If you have Docker, the images `postgres`, `mysql`, `mariadb`, `postgis/postgis`,
+    // `pgvector/pgvector`, `timescale/timescaledb` and `debezium/postgres` run there. The testkit puts [a
+    // proxy](../databases.md) in front of them.
+    // Reference drop-in#databases: A container with a fixed port or with [TLS](databases.md#tls) gets no proxy. If
+    // Docker runs on another host, a database gets a proxy only if you [turn on the proxies for
+    // brokers](#links-to-brokers-in-docker) too.
     private Optional<String> linkDatabase(ContainerSpec known, int port, String server) {
         return DatabaseImage.of(known.image())
                 .filter(kind -> kind.port() == port && Settings.linksDatabases())
@@ -104,6 +118,8 @@ final class ShownPorts {
                 });
     }
 
+    // Reference drop-in#links-to-brokers-in-docker: a container with a fixed host port | The testkit puts no proxy in
+    // front of this port, so no fault hits its connections
     private Optional<String> obstacle(ContainerSpec known, int port) {
         return !docker.isLocal()
                 ? Optional.of("Docker runs on the host " + docker.host())

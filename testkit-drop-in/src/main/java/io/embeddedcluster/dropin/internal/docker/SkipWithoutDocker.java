@@ -21,6 +21,9 @@ public final class SkipWithoutDocker {
 
     private SkipWithoutDocker() {}
 
+    // Reference drop-in#containers-that-run-in-docker: On a machine without Docker, JUnit usually skips a class with
+    // `disabledWithoutDocker` or `@EnabledIfDockerAvailable`. With `testkit-drop-in`, such a class runs if it keeps its
+    // containers in fields, and the testkit can replace all of them. Otherwise JUnit still skips the class.
     /** {@return why JUnit must skip a class or a test} */
     public static Optional<String> reason(ExtensionContext context) {
         if (!applies(context)) {

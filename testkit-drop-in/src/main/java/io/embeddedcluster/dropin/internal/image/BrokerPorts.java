@@ -15,7 +15,10 @@ import java.util.Set;
 
 /** Knows the brokers in Docker by their ports and variables, so that a team's own image gets a link too. */
 public final class BrokerPorts {
+    // Reference drop-in#protocols-of-the-proxy: 6379 | Redis. The proxy passes the commands of Redis modules on, but a
+    // fault cannot select such a command
     private static final int REDIS = 6379;
+    // Reference drop-in#protocols-of-the-proxy: 5672, except in ActiveMQ's images | AMQP 0-9-1
     private static final int AMQP = 5672;
     private static final int KAFKA = 9092;
     private static final int ZOOKEEPER = 2181;
@@ -25,12 +28,18 @@ public final class BrokerPorts {
 
     private BrokerPorts() {}
 
+    // Reference drop-in#links-to-brokers-in-docker: TLS to Kafka, or on the ports 6379 and 5672 | The proxy cannot read
+    // the encrypted requests. So faults can hit a connection, but not a single request
+    // Reference drop-in#links-to-brokers-in-docker: Kafka with SASL | If the testkit kills your consumer, the broker
+    // removes it from its group only after the session timeout, so the test must wait that long
     /**
      * Returns the link for a port of a container; empty if no broker is known there.
      *
      * @param server the published address
      */
     public static Optional<BrokerLink> link(ImageName image, Map<String, String> variables, int port, String server) {
+        // Reference drop-in#protocols-of-the-proxy: the port of a listener in `KAFKA_LISTENERS` or
+        // `KAFKA_CFG_LISTENERS`, or 9092 if the name of the image contains `kafka` or `redpanda` | Kafka
         String listeners = variables.getOrDefault(
                 "KAFKA_LISTENERS",
                 variables.getOrDefault(
@@ -50,6 +59,9 @@ public final class BrokerPorts {
                     host -> Optional.of(RabbitRelay.on(host)),
                     link -> new SystemAdapter("rabbitmq.nodes", link, new RabbitTraffic())));
         }
+        // Reference drop-in#protocols-of-the-proxy: 1883, 4222, 5671, 6650, 61613, 61616, 2181 of ZooKeeper, and 5672
+        // of ActiveMQ | None. The proxy only passes the bytes on, so faults can hit a connection, but not a single
+        // request
         return Optional.of(BrokerLink.ofBytes("port" + port))
                 .filter(any -> port == AMQP
                         || OF_OTHER_BROKERS.contains(port)

@@ -29,6 +29,7 @@ public record ImageName(String repository, String tag) {
         return repository.matches("([^/]*[.:][^/]*/(.*/)?|localhost/|library/)?(" + pattern + ")");
     }
 
+    // Reference drop-in#releases: The testkit ignores the third number of a tag, so `redis:6.2.7` gets Redis 6.2.
     /** {@return the first two numbers of the tag as one number, such as 308 for 3.8.0; empty if the tag has no number} */
     Optional<Integer> release() {
         Matcher numbers =

@@ -18,6 +18,8 @@ record JmsServers(JmsCluster jms, String description) implements Servers {
     /** The ports of OpenWire and CORE, of AMQP, and of STOMP. */
     private static final List<Integer> PORTS = List.of(61616, 5672, 61613);
 
+    // Reference drop-in#releases: Artemis, ActiveMQ Classic | Artemis 2.58, Classic 6.4 | To run another release,
+    // unpack it, and [give the testkit its folder](jms.md#clients-and-settings)
     static Servers start(Recipe recipe) {
         boolean isArtemis = recipe.image().is("apache/.*artemis");
         Library library = isArtemis ? Library.ARTEMIS : Library.CLASSIC;
@@ -33,6 +35,12 @@ record JmsServers(JmsCluster jms, String description) implements Servers {
         }
     }
 
+    // Reference drop-in#images: `apache/activemq-artemis`, `apache/artemis` | an Artemis broker, if you add the
+    // dependency [`testkit-jms`](../jms.md) | Clients must log in with the values of `ARTEMIS_USER` and
+    // `ARTEMIS_PASSWORD`, which are both `artemis` by default. With `ANONYMOUS_LOGIN=true`, they need no login
+    // Reference drop-in#images: `apache/activemq`, `apache/activemq-classic` | an ActiveMQ Classic broker, if you add
+    // the dependency [`testkit-jms`](../jms.md) | Clients must log in only if you set `ACTIVEMQ_CONNECTION_USER` and
+    // `ACTIVEMQ_CONNECTION_PASSWORD`
     private static JmsClusterBuilder builder(Recipe recipe, boolean isArtemis) {
         recipe.requireCommand("run|activemq console");
         JmsClusterBuilder builder = JmsCluster.builder()

@@ -46,6 +46,9 @@ final class KafkaGroup {
         advertised = new AdvertisedPorts(cluster, first.keys().isPresent() ? "localhost" : "127.0.0.1");
     }
 
+    // Reference drop-in#kafka: a cluster of several containers | Kafka containers in one `Network` become the brokers
+    // of one cluster if they name the same KRaft voters or the same ZooKeeper. They must have the same configs, apart
+    // from their racks
     /** Starts the broker of a container, in a new cluster or in the cluster of its quorum. */
     static KafkaGroup join(int id, Surroundings container, KafkaSecurity given, ClusterBuilder builder) {
         Optional<String> ensemble = ensemble(given.setup(), container);
@@ -100,6 +103,11 @@ final class KafkaGroup {
                 .filter(any -> container.hasNetwork() && !voters.matches("|(\\d+@)?(localhost|127\\.0\\.0\\.1):\\d+"));
     }
 
+    // Reference drop-in#kafka: the KRaft quorum of several containers | Each container that `controller.quorum.voters`
+    // names is also a voter. If you stop so many containers that no majority of the voters is left, the cluster elects
+    // no leader and creates no topic
+    // Reference drop-in#kafka: a KRaft voter whose container has not started yet, or has no broker | The testkit treats
+    // this voter as running, so it helps to form the majority
     /** {@return the node ids of the KRaft voters} Each voter has one quorum node, in this order. */
     private static List<Integer> voterIds(KafkaSetup setup) {
         return Pattern.compile("(\\d{1,9})@")

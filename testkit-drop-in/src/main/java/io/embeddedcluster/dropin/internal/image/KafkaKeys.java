@@ -17,6 +17,8 @@ record KafkaKeys(Recipe recipe, Map<String, String> configs) {
     /** The images of Apache and Confluent look here for stores, and for files with their passwords. */
     static final String SECRETS = "/etc/kafka/secrets/";
 
+    // Reference drop-in#kafka: TLS | The brokers use your key stores and trust stores, in JKS or PKCS12. All listeners
+    // have the same users, SASL mechanisms and keys
     /** Removes the configs of the stores, and returns their keys. */
     SSLContext takeAll() {
         try {

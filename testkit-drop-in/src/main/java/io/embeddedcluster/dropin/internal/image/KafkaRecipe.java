@@ -55,6 +55,8 @@ final class KafkaRecipe {
         return configs;
     }
 
+    // Reference drop-in#releases: Kafka | 2.8 to 4.4 | Confluent's images have their own numbers, and work from
+    // Confluent Platform 6.2 on
     /** {@return the release of Kafka for an image} */
     static String release(ImageName image) {
         boolean isKafka = !image.is(KafkaServers.REDPANDA);

@@ -88,6 +88,9 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
         return configs;
     }
 
+    // Reference drop-in#kafka: SASL | The mechanisms PLAIN and SCRAM work. Declare users in JAAS configs, in the JAAS
+    // file that `KAFKA_OPTS` names, with `--add-scram` in the start script, or through `Admin`. If JAAS declares no
+    // user, the cluster has a user named `client`
     private static Map<String, String> users(String jaas, Map<String, String> configs) {
         String mechanisms = configs.getOrDefault(MECHANISMS, "GSSAPI");
         if (!mechanisms.matches("((PLAIN|SCRAM-SHA-\\d+)[, ]*)+")) {
@@ -112,6 +115,8 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
         return builder;
     }
 
+    // Reference drop-in#kafka: a command that appends `--add-scram` to a file of the image | The testkit does not
+    // support this command, so the container needs Docker
     /** Adds the users of {@code kafka-storage format --add-scram}. */
     static void addScramUsers(String script, Cluster cluster) {
         SCRAM_USER

@@ -29,6 +29,10 @@ import javax.net.ssl.SSLContext;
 
 /** Brokers instead of a container of Kafka or of Redpanda. */
 final class KafkaServers implements Servers {
+    // Reference drop-in#images: `redpandadata/redpanda`, `vectorized/redpanda` | its Kafka 4.4 with a [schema
+    // registry](schema-registry.md#containers) | Redpanda is not Kafka, so you must allow this replacement: [ignore the
+    // version](#what-you-can-ignore) of the image. Redpanda's admin API, REST proxy, `rpk`, SASL and authorization are
+    // missing
     static final String REDPANDA = "(redpandadata|vectorized)/redpanda";
 
     private static final int ZOOKEEPER_PORT = 2181;
@@ -91,6 +95,9 @@ final class KafkaServers implements Servers {
         }
     }
 
+    // Reference drop-in#kafka: `EMBEDDEDCLUSTER_BROKERS` | A Kafka container with [this
+    // variable](../drop-in.md#add-faults) never runs in Docker. If it asks for several brokers, it must have no
+    // `Network`. Topics have up to three replicas by default
     /** A proxy in the network can stand for only one broker. */
     private static int brokerCount(Recipe recipe) {
         boolean hasNetwork = recipe.surroundings().hasNetwork();

@@ -15,6 +15,9 @@ final class ProxyServers implements Servers {
 
     private final ToxiproxyServer server;
 
+    // Reference drop-in#images: `shopify/toxiproxy` | its own implementation of Toxiproxy | The upstream of a proxy can
+    // be the network alias of another container that the testkit has replaced. That container may start after you have
+    // created the proxy
     ProxyServers(Recipe recipe) {
         recipe.requireCommand("-host=0.0.0.0");
         recipe.dropVariables("LOG_LEVEL");

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  */
 record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<String, String> settings)
         implements Servers {
+    // Reference drop-in#releases: RabbitMQ | [3.13, 4.2 and 4.3](rabbitmq.md#releases) | The plugin for delayed
+    // messages works only with 3.13 and 4.2
     private static final Releases RELEASES = new Releases("RabbitMQ", List.of("3.13", "4.2", "4.3"));
     private static final Releases WITH_DELAYS = new Releases("RabbitMQ", List.of("3.13", "4.2"));
     private static final int AMQP_PORT = 5672;
@@ -186,6 +188,8 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
         return Stream.concat(debugLog(), start).toList();
     }
 
+    // Reference drop-in#all-served-containers: RabbitMQ's `log.console.level = debug` | The server also logs the
+    // settings of its config files, but no other debug lines
     /** At this level, the log of a start shows whether the node has read a config file. */
     private Stream<String> debugLog() {
         return settings.keySet().stream()

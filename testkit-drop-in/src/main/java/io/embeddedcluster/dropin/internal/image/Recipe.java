@@ -25,6 +25,8 @@ public final class Recipe {
     /** These variables change nothing that a client sees. */
     private static final String HARMLESS = "TZ|LANG|LC_ALL|BITNAMI_DEBUG|JAVA_(TOOL_OPTIONS|OPTS|ARGS)|JVMFLAGS";
 
+    // Reference drop-in#what-you-can-ignore: `command` | The testkit ignores the start command that your test has set
+    // on a container. Its server starts as it would with the default command of the image
     /** The name under which the user ignores the commands with which containers start. */
     static final String COMMAND = "command";
 
@@ -57,6 +59,8 @@ public final class Recipe {
         given = Map.copyOf(files);
         allVariables = Map.copyOf(variables);
         dropVariables(HARMLESS);
+        // Reference drop-in#what-you-can-ignore: the name of an environment variable or a config, or the path of a file
+        // or volume in the container | The testkit's server starts without this variable, config, file or volume
         this.variables.keySet().removeIf(Settings::ignores);
         this.files.keySet().removeIf(Settings::ignores);
     }
@@ -112,6 +116,9 @@ public final class Recipe {
         return taken;
     }
 
+    // Reference drop-in#all-served-containers: settings for folders, logs, heap, cluster id and quorum, such as
+    // `log.dirs` | They have no effect, because the testkit's servers keep their data in memory or in a temporary
+    // folder. Redis refuses `CONFIG SET dir`
     /** Takes the variables that only concern the process of a real server, such as its heap and its log. */
     void dropVariables(String pattern) {
         variables.keySet().removeIf(name -> name.matches(pattern));
@@ -127,6 +134,10 @@ public final class Recipe {
         return files.keySet().removeIf(path -> path.matches(pattern));
     }
 
+    // Reference drop-in#refusals-and-errors: a script or config file that is not valid UTF-8 | The testkit does not
+    // replace the container, and its message names the invalid line. In `rabbitmq.conf`, and in an SQL script that
+    // names no encoding, this counts as a mistake that the real server would reject too. Only the comments of
+    // `redis.conf` and the `--` comments of SQL may have another encoding
     /** {@return the text of a file that must be in UTF-8} */
     String takeFile(String path) {
         return takeFile(path, UnaryOperator.identity());
@@ -137,6 +148,9 @@ public final class Recipe {
         return SavedText.utf8(path, takeBytes(path), withoutComments);
     }
 
+    // Reference drop-in#refusals-and-errors: a misspelled name, or a reference to a file that you have forgotten to
+    // copy | The testkit treats this like an unsupported feature, because it cannot know whether the real image has
+    // this name or file. So the container needs Docker
     byte[] takeBytes(String path) {
         byte[] content = given.get(path);
         files.remove(path);
@@ -147,6 +161,9 @@ public final class Recipe {
         return content;
     }
 
+    // Reference drop-in#all-served-containers: settings for threads, buffers and metrics, and settings of clients that
+    // stand among a broker's configs | If you have no Docker, the testkit's server starts without these settings, and
+    // names them in the first line that it prints
     /** Notes parts that the servers lack, and that hardly any test needs. If there is a Docker, it runs such a container. */
     void tolerate(Collection<String> names) {
         names.stream().filter(name -> !Settings.ignores(name)).forEach(tolerated::add);
@@ -166,6 +183,9 @@ public final class Recipe {
         return tolerated;
     }
 
+    // Reference drop-in#containers-that-run-in-docker: Kafka with SASL or TLS, a KRaft controller without a broker, the
+    // `KafkaContainer` of Testcontainers 1.16 and 1.17, a Redis Cluster, or a container with settings for threads or
+    // buffers | The testkit's servers support these features only in part, so the real server is the safer choice
     /** Leaves the container to Docker if there is a Docker, because the servers have only a part of this feature. */
     void preferDocker(String feature) {
         if (surroundings.hasDocker()) {
@@ -173,6 +193,9 @@ public final class Recipe {
         }
     }
 
+    // Reference drop-in#refusals-and-errors: an environment variable, file, volume or command that this page does not
+    // list | The testkit does not replace the container with its own server, so the container needs Docker. The message
+    // prints the setting that [ignores the unsupported part](#what-you-can-ignore)
     void requireAllTaken() {
         List<String> rest = Stream.concat(variables.keySet().stream(), files.keySet().stream())
                 .toList();

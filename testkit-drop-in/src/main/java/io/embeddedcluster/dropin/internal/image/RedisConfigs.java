@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** Reads the configs of a container of Redis or Valkey. */
 final class RedisConfigs {
+    // Reference drop-in#what-you-can-ignore: `appendonly` | The server that replaces a `redis` container writes an
+    // append-only file, so it keeps its data after a kill. [An exploration does the same](#redis) by itself
     /** If the user ignores this config, the server gets an append-only file. */
     static final String APPEND_ONLY = "appendonly";
 
@@ -31,6 +33,8 @@ final class RedisConfigs {
                     + "|hide-user-data-from-log|ignore-warnings|max-new-(tls-)?connections-per-cycle|bind-source-addr|socket-mark-id"
                     + "|shutdown-timeout|propagation-error-behavior|(replica|slave)-(announce-port|announced|ignore-.*)";
 
+    // Reference drop-in#redis: configs of a Redis Cluster that matter only between several nodes, such as
+    // `cluster-port` and `cluster-migration-barrier` | They have no effect, because the cluster has only one node
     /** These configs concern only the other nodes of a cluster and the file in which a node remembers them, and the container has one node. */
     private static final String OF_PEERS =
             "cluster-(config-file|port|migration-barrier|allow-replica-migration|(replica|slave)-no-failover|link-sendbuf-limit)";
@@ -66,6 +70,8 @@ final class RedisConfigs {
             } else if (name.matches(OF_PROCESS) || name.matches(OF_PEERS)) {
                 recipe.tolerate(List.of(name));
             } else if (!(name + " " + String.join(" ", directive.values())).matches(ALWAYS)) {
+                // Reference drop-in#redis: `cluster-announce-hostname`, `redis-cli --cluster` | The testkit does not
+                // support them, and refuses them
                 unknown.add(name);
             }
         }

@@ -16,6 +16,9 @@ final class RedisNodesFile {
 
     private RedisNodesFile() {}
 
+    // Reference drop-in#redis: `--cluster-enabled yes` | You get a Redis Cluster of one node that has no slots yet. Add
+    // slots with `CLUSTER ADDSLOTS`, or copy a `nodes.conf` with one master to the path of `cluster-config-file`. The
+    // testkit reads only the slots from this file
     /** {@return the slots in the file; empty without a file} */
     static List<String> takeSlots(Recipe recipe, List<Directive> directives) {
         String name = last(directives, "cluster-config-file").orElse("nodes.conf");

@@ -43,6 +43,12 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         recipe.dropVariables("ALLOW_EMPTY_PASSWORD");
         List<RedisDirectives.Directive> directives = RedisConfigs.given(recipe);
         Map<String, String> configs = RedisConfigs.of(recipe, directives);
+        // Reference drop-in#redis: an older release in the tag, such as `redis:6.2` | The commands, options and configs
+        // of later releases get an error, also in scripts. Replies lack the fields that later releases have added
+        // Reference drop-in#redis: replies that do not depend on the tag | `CLIENT LIST`, `COMMAND` and `ACL GETUSER`
+        // always answer in the format of Redis 7.4. So does `INFO`, apart from the release that it reports
+        // Reference drop-in#redis: a command that is newer than Redis 7.4 | It gets an error which says that the
+        // testkit lacks the command, even with a newer tag of Redis or Valkey
         RedisRelease known = new RedisRelease(release);
         for (RedisDirectives.Directive directive : directives) {
             if (known.lacksConfig(directive.name())) {
@@ -63,6 +69,12 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         } else {
             builder.singleServer();
         }
+        // Reference drop-in#redis: persistence in an ordinary test | As in the real image, the server saves only
+        // snapshots. So a kill loses the last writes. Only for Bitnami's images, it also writes an append-only file
+        // Reference drop-in#redis: persistence in an [exploration](../explore.md) | If your container sets no
+        // persistence, the exploration turns on the append-only file, so that a restart does not wipe the input of your
+        // test. It then tries the loss of all data as a separate fault, [`lose-data`](faults-by-name.md#redis). Its
+        // summary says so
         boolean lacksFile = !recipe.image().is("bitnami.*")
                 && !configs.containsKey(RedisConfigs.APPEND_ONLY)
                 && !Settings.ignores(RedisConfigs.APPEND_ONLY);
@@ -86,6 +98,8 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         return servers;
     }
 
+    // Reference drop-in#releases: Redis, Valkey | Redis 5.0 to 8.8, Valkey 7.2 to 9.1 | The server reports your release
+    // in `INFO` and `HELLO`, and [lacks what later releases have added](#redis)
     private static String release(ImageName image) {
         return image.is(Images.VALKEY)
                 ? RedisRelease.VALKEY + new Releases("Valkey", RedisRelease.OF_VALKEY).of(image)
@@ -126,6 +140,8 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         return execute(command, new Invocation.Inside(Map.of(), Map.of(), List.of(), addresses()));
     }
 
+    // Reference drop-in#images: `grokzen/redis-cluster` | its Redis Cluster | The variables `INITIAL_PORT`, `MASTERS`
+    // and `SLAVES_PER_MASTER` apply. The nodes announce random ports to their clients
     /** Starts the whole cluster that the image of Grokzen has in one container. */
     static Servers startCluster(Recipe recipe) {
         String release = release(recipe.image());
@@ -146,6 +162,10 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         return new RedisServers(builder.start(), port, release, true);
     }
 
+    // Reference drop-in#redis: the address that a node with `--cluster-enabled yes` announces | By default, the node
+    // announces 127.0.0.1 with a random port that clients can reach. You can set `cluster-announce-port`,
+    // `cluster-announce-bus-port` and `cluster-announce-ip`, also with `CONFIG SET`. The IP address must be `127.0.0.1`
+    // or `localhost`
     @Override
     public boolean namesOwnPorts() {
         return redis.isCluster();

@@ -18,6 +18,9 @@ import java.util.TreeMap;
  */
 record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departure) implements Servers {
 
+    // Reference drop-in#images: `confluentinc/cp-schema-registry` | its [schema
+    // registry](schema-registry.md#containers), as a part of the cluster that replaces your Kafka container | You can
+    // set the addresses of the brokers, the listener of the registry, and the compatibility level
     static final String IMAGE = "confluentinc/cp-schema-registry";
     static final int DEFAULT_PORT = 8081;
 
@@ -25,6 +28,8 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
     private static final String BROKERS = PREFIX + "KAFKASTORE_BOOTSTRAP_SERVERS";
     private static final String LISTENERS = PREFIX + "LISTENERS";
 
+    // Reference drop-in#releases: Confluent's schema registry | from 7.0 on | The testkit's registry behaves the same
+    // for all these tags
     static Servers start(Recipe recipe) {
         Releases.require(
                 recipe.image(),

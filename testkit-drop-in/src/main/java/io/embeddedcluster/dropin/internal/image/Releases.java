@@ -23,6 +23,8 @@ record Releases(String product, Collection<String> names) {
         return of(image, image.release());
     }
 
+    // Reference drop-in#releases: A tag with one number, such as `redis:6`, gets the newest release 6.x that the
+    // testkit has. `latest`, a tag without a number, and a digest get the newest release of all.
     /**
      * Returns the name of the release for an image. If the user ignores the version, this is the closest release.
      *
@@ -42,6 +44,8 @@ record Releases(String product, Collection<String> names) {
         return KafkaReleases.name(Optional.ofNullable(near.floor(number)).orElse(near.first()));
     }
 
+    // Reference drop-in#releases: If the table lacks your release, the testkit does not replace the container, and
+    // prints [the setting](#what-you-can-ignore) with which you accept the closest release.
     /** Refuses an image for which the testkit has only another release, unless the user accepts this. */
     static void require(ImageName image, boolean isServed, String expected) {
         String name = Settings.versionOf(image.repository());

@@ -22,6 +22,8 @@ record ZooKeeperServers(Cluster ensemble, int port) implements Servers {
             "MAX_CLIENT_CNXNS", "maxClientCnxns",
             "4LW_COMMANDS_WHITELIST", "4lw.commands.whitelist");
 
+    // Reference drop-in#releases: ZooKeeper | 3.6 to 3.9 | For each of these tags, the testkit's server behaves as
+    // ZooKeeper 3.9. Confluent's images work from Confluent Platform 7.0 on
     /** These releases have the same znodes, watches and sessions. */
     private static final Releases RELEASES = new Releases("ZooKeeper", List.of("3.6", "3.7", "3.8", "3.9"));
 

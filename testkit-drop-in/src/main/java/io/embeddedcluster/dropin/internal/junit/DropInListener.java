@@ -17,6 +17,8 @@ public final class DropInListener implements TestExecutionListener {
 
     private Runnable endOfGlobalBroker = () -> {};
 
+    // Reference drop-in#limits: Gradle | The tests need `junit-platform-launcher` on their class path, or no test
+    // starts. Gradle 8 adds it by itself; with other releases, declare it in your build
     /** Called by JUnit's launcher. */
     public DropInListener() {
         install();
@@ -29,6 +31,10 @@ public final class DropInListener implements TestExecutionListener {
         }
     }
 
+    // Reference drop-in#limits: versions | `testkit-drop-in` needs Testcontainers 1.15 or newer, or Spring Kafka 3.0 to
+    // 4.2
+    // Reference drop-in#limits: Testcontainers before 1.15 | All containers need Docker, and the testkit cannot disturb
+    // their connections
     static boolean hasTestcontainers() {
         return Settings.has(FACTORY) && DropInStrategy.fitsRelease();
     }
@@ -39,6 +45,12 @@ public final class DropInListener implements TestExecutionListener {
             Served.announce(
                     "all containers need Docker, because this release of Testcontainers is too old (expected: 1.15 or newer).");
         }
+        // Reference drop-in#limits: JUnit before 5.12, if another library on your class path offers JUnit extensions |
+        // The testkit needs JUnit's auto-detection of extensions, but this JUnit would then activate the extensions of
+        // the other library too. So the testkit turns auto-detection on only with `embeddedcluster.explore=true`
+        // Reference drop-in#limits: JUnit's auto-detection of extensions is off | The testkit replaces `@EmbeddedKafka`
+        // only in tests with a Spring context. Also, `disabledWithoutDocker` skips no class, and a fault does not end
+        // when its test ends
         Function<String, Optional<String>> parameters = AutoDetection.parametersOf(plan);
         if (Settings.isOn()
                 && Settings.has("org.junit.jupiter.api.extension.Extension")

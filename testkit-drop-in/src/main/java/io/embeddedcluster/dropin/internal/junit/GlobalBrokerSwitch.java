@@ -17,6 +17,9 @@ final class GlobalBrokerSwitch {
 
     private GlobalBrokerSwitch() {}
 
+    // Reference drop-in#embeddedkafka: Spring's global broker, which all test classes share | The testkit replaces it
+    // if you have set `spring.kafka.global.embedded.enabled=true` as a system property or in
+    // `junit-platform.properties`. The settings `spring.kafka.embedded.…` apply. Inject faults through `DropIn.world()`
     /** {@return whether the user wants the broker, and this module can serve it} */
     static boolean isOn(Function<String, Optional<String>> parameters) {
         return (isHidden(parameters) || isVisible(parameters))
@@ -24,6 +27,9 @@ final class GlobalBrokerSwitch {
                 && Settings.isOn();
     }
 
+    // Reference drop-in#embeddedkafka: you enable Spring's global broker in Surefire's `configurationParameters`, or
+    // pass the setting to JUnit directly in another way | The testkit does not replace this broker. Spring starts its
+    // own broker, and the testkit prints a line that says so
     /** {@return whether Spring starts its own broker} */
     static boolean isVisible(Function<String, Optional<String>> parameters) {
         return parameters.apply(NAME).filter(Boolean::parseBoolean).isPresent();

@@ -150,6 +150,9 @@ public record KafkaSetup(Map<String, String> configs) {
         return builder;
     }
 
+    // Reference drop-in#kafka: a single broker in an [exploration](../explore.md) | The exploration starts three
+    // brokers in its place, so that it can try a failover. By default, they keep three replicas and sync each record to
+    // disk, because your test does not show which `min.insync.replicas` your production has
     /**
      * A single broker forces {@code min.insync.replicas=1} on a test. With further brokers, an exploration would blame the application for this value.
      * If the test has chosen several brokers itself, it has also chosen their durability.

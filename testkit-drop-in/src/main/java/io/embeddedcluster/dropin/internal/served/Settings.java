@@ -15,6 +15,9 @@ public final class Settings {
     /** How a user gets the real servers back. */
     public static final String SWITCH_OFF = "-D" + ConfigurationParameters.DROP_IN + "=false";
 
+    // Reference drop-in#what-you-can-ignore: `version` | The testkit imitates the closest release for every image whose
+    // release it lacks, and `@EmbeddedKafka` starts Kafka 4.4. It also replaces all releases of Redis and Valkey,
+    // including the releases that would [otherwise stay in Docker](#containers-that-run-in-docker)
     /** If the user ignores this name, each image gets the closest release, and the version of the project does not choose the server. */
     public static final String VERSION = "version";
 
@@ -67,11 +70,17 @@ public final class Settings {
         return list(ConfigurationParameters.DROP_IN_IGNORE);
     }
 
+    // Reference drop-in#what-you-can-ignore: `network:` and an image, such as `network:redis` | If you have Docker, a
+    // container with a Testcontainers `Network` usually stays in Docker. With this entry, the testkit's server replaces
+    // it anyway. Containers in Docker then cannot reach this server
     /** {@return the name with which the user ignores the network of an image} */
     public static String networkOf(String repository) {
         return "network:" + repository;
     }
 
+    // Reference drop-in#what-you-can-ignore: `version:` and an image, such as `version:rabbitmq` | If the testkit
+    // cannot imitate [the release that the tag of this image names](#releases), it imitates the closest release that it
+    // has
     /** {@return the name with which the user accepts another release for an image} */
     public static String versionOf(String repository) {
         return VERSION + ":" + repository;
@@ -129,6 +138,9 @@ public final class Settings {
                 .orElseGet(() -> number("embeddedcluster.seed").orElse(0L));
     }
 
+    // Reference drop-in#kafka: the setting `embeddedcluster.brokers` | It chooses how many brokers replace a single
+    // broker, in an ordinary test and in an exploration. It does not apply to a container in a `Network`. A test that
+    // already has several brokers keeps them
     /** {@return how many Kafka brokers stand for one broker} An exploration needs three, so that leaders can fail. */
     public static int brokersForOne() {
         return number(BROKERS).map(Math::toIntExact).orElseGet(() -> {

@@ -17,6 +17,8 @@ import org.springframework.util.ReflectionUtils;
 /** Gives a {@link ServedBroker} the type {@code EmbeddedKafkaBroker}, which is a class in Spring Kafka 3.0, and an interface in later releases. */
 record BrokerProxy(ServedBroker broker) implements MethodInterceptor {
 
+    // Reference drop-in#embeddedkafka: the `EmbeddedKafkaBroker` that your test receives | It has the same class as
+    // Spring's own broker, so casts still work
     /** {@return the proxy} It has the class that the test names in a field or a parameter, or else the class of Spring's own broker. */
     EmbeddedKafkaBroker create(Class<?> testClass, boolean usesZooKeeper) {
         Stream<Class<?>> used = Stream.<Class<?>>iterate(testClass, Objects::nonNull, Class::getSuperclass)
@@ -49,6 +51,8 @@ record BrokerProxy(ServedBroker broker) implements MethodInterceptor {
         return (EmbeddedKafkaBroker) factory.getProxy();
     }
 
+    // Reference drop-in#embeddedkafka: features that the testkit refuses | SASL, TLS, and methods that return objects
+    // of a real broker, such as `getKafkaServers()`
     @Override
     public @Nullable Object invoke(MethodInvocation call) {
         Method own = ReflectionUtils.findMethod(

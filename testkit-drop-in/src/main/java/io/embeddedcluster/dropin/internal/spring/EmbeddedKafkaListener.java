@@ -28,6 +28,8 @@ final class EmbeddedKafkaListener implements TestExecutionListener, Ordered {
         return HIGHEST_PRECEDENCE;
     }
 
+    // Reference drop-in#embeddedkafka: your test calls `new EmbeddedKafkaKraftBroker(…)`, or replaces Spring's default
+    // listeners with `@TestExecutionListeners` | The testkit does not replace the broker, so Spring starts its own
     @Override
     public void beforeTestClass(TestContext test) {
         if (Settings.has(OF_SPRING) && Settings.isOn()) {

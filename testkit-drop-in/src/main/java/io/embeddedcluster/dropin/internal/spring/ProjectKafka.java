@@ -21,6 +21,9 @@ final class ProjectKafka {
 
     private ProjectKafka() {}
 
+    // Reference drop-in#embeddedkafka: the release of Kafka | The testkit's brokers imitate the release of Kafka that
+    // is on your class path, from 2.8 to 4.4. The testkit refuses any other release, and a broker config that your
+    // release does not have. With Kafka 4.1, the preview of share groups is turned on
     /**
      * Lets the brokers look like the release of the class path, unless the user has chosen the default of the engine.
      *

@@ -62,6 +62,9 @@ final class ServedBroker {
                 .proxy;
     }
 
+    // Reference drop-in#embeddedkafka: broker properties for folders, logs, threads, buffers and metrics | They have no
+    // effect, [as in a container](#all-served-containers). The first line that the testkit prints names the ignored
+    // properties
     /** @param name of the broker, for messages */
     static ServedBroker start(BrokerSpec spec, Class<?> testClass, String name) {
         try {
@@ -92,6 +95,9 @@ final class ServedBroker {
         }
     }
 
+    // Reference drop-in#embeddedkafka: `destroy()` of the `EmbeddedKafkaBroker` | As in Spring, it removes the broker's
+    // system properties only if the broker does not use KRaft. If you then call `afterPropertiesSet()`, empty brokers
+    // start at the same addresses
     synchronized void destroy() {
         brokers.close();
     }

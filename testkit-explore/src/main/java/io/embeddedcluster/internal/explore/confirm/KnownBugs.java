@@ -21,12 +21,18 @@ public final class KnownBugs {
         this.others = others;
     }
 
+    // Reference reports#two-failures-of-one-bug: Two tests in the same JVM suffer the same kind of harm from a fault at
+    // the same [kind of request](faults-by-name.md#moments), such as `INSERT into shipments`.
     /** {@return another test that has shown this bug, if this search learns of it only now} */
     Optional<String> adoptFromOtherTest(OtherTests.Bug bug, Judgment suspicion) {
         return others.finderOf(bug)
                 .filter(any -> bySignature.putIfAbsent(bug.signature(), SetAside.sameAs(suspicion)) == null);
     }
 
+    // Reference reports#two-failures-of-one-bug: The same assertion fails, both faults have hit the same cluster,
+    // database or application, and the same requests are missing.
+    // Reference reports#two-failures-of-one-bug: The line `Line` of both failures names the same place in your
+    // application, and both have the same kind of harm, such as `LOST`.
     /** {@return the result of a run that fails like a find} */
     Optional<SetAside> resultOf(RunReport failure) {
         return failure.signatures().stream()

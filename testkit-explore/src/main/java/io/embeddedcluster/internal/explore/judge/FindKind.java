@@ -5,12 +5,22 @@ import java.util.Locale;
 
 /** The harm of a bug. A run has the first kind that fits, so that an accepted duplicate hides no loss. */
 public enum FindKind {
+    // Reference reports#kinds-of-harm: `CRASHED` | a process of the application has died, or the application cannot
+    // start again
     CRASHED,
+    // Reference reports#kinds-of-harm: `HALF DONE` | a call has failed, and has left only a part of its work behind
     HALF_DONE,
+    // Reference reports#kinds-of-harm: `STUCK` | a message still waits for its consumer, or the application keeps
+    // retrying some work without success
     STUCK,
+    // Reference reports#kinds-of-harm: `LOST` | some work or data is missing
     LOST,
+    // Reference reports#kinds-of-harm: `DOUBLED` | some work was done twice. The report also has this kind if a result
+    // in memory is wrong, and only a second delivery of a message explains this
     DOUBLED,
+    // Reference reports#kinds-of-harm: `REORDERED` | two messages have taken effect in the wrong order
     REORDERED,
+    // Reference reports#kinds-of-harm: `WRONG` | a result is wrong in any other way
     WRONG;
 
     /** {@return the kind of a failed run} */

@@ -46,6 +46,9 @@ final class QuietConsole extends OutputStream {
                         : Shown.output(output));
     }
 
+    // Reference reports#a-bug-on-the-console: An exploration hides the console output of your application. It shows the
+    // output only if JUnit runs tests in parallel, or if the test fails without a bug report, for example before the
+    // first fault.
     private static void hold(ExtensionContext test, BooleanSupplier run, UnaryOperator<String> forConsole) {
         if (TestAnnotations.allowsParallelTests(test)) {
             boolean unusedHasFailed = run.getAsBoolean();

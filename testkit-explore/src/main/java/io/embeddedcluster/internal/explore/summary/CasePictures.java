@@ -7,6 +7,9 @@ import java.util.Map;
 /** Keeps the pictures of the runs of one exploration, as far as its page has room. Threading: one thread. */
 public final class CasePictures {
 
+    // Reference reports#size-limits-of-the-pages: the details of all faults, on the page of an exploration | The page
+    // keeps the timeline of each bug. It also keeps up to 2 MB of passed runs, and up to 4 MB of other runs. For
+    // further runs, it shows only the result.
     static final int MOST_BYTES_OF_PASSED = 2_000_000;
     static final int MOST_BYTES_OF_OTHERS = 4_000_000;
 

@@ -81,6 +81,7 @@ final class ApplicationBeans {
         return Stream.concat(typeOf(name), declaring).anyMatch(this::isOfTest);
     }
 
+    // Reference spring#beans-of-the-test: a `@TestConfiguration` or a `@TestComponent`
     boolean isOfTest(Class<?> type) {
         return ofTests.have(type)
                 || ClusterBeans.firstType("org.springframework.boot.test.context.TestComponent")

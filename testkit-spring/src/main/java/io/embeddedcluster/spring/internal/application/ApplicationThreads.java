@@ -26,6 +26,9 @@ final class ApplicationThreads {
 
     private final List<Object> parts;
 
+    // Reference spring#a-new-context: the application starts a thread that no bean keeps in a field, and that does not
+    // end with the beans | The testkit cannot find this thread, so the thread goes on beside the new context. You can
+    // get a false bug report
     ApplicationThreads(ApplicationBeans beans) {
         List<String> names = List.of(beans.factory().getBeanDefinitionNames());
         Set<Object> ofTest = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -62,6 +65,8 @@ final class ApplicationThreads {
         ofType(Timer.class).forEach(Timer::cancel);
     }
 
+    // Reference spring#a-new-context: an executor or a thread in a bean's field ignores its interrupts for 30 s | The
+    // testkit cannot end the old application. The run breaks off, and the summary lists it under "no result"
     /** @throws IllegalStateException if a thread goes on, because the run would then have two applications */
     void awaitEnd() {
         if (!Polling.askEvery(

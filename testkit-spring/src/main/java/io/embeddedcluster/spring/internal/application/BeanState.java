@@ -18,6 +18,8 @@ final class BeanState {
 
     private BeanState() {}
 
+    // Reference spring#reuse-of-a-context: a run has changed a field of your bean, or a mock has recorded calls | reset
+    // the field or the mock in `@BeforeEach`
     /** {@return as {@link io.embeddedcluster.internal.application.HostedApplication#state}} */
     static Map<String, Object> of(ApplicationContext context, TestCode code) {
         Memory memory = Memory.ofBeans(code);

@@ -16,6 +16,9 @@ import org.springframework.util.ReflectionUtils;
 /** The beans whose memory a test can read: through its fields and parameters, through a controller, or through the beans that these beans use. */
 record HeldBeans(ApplicationBeans beans) {
 
+    // Reference spring#limits-of-the-second-replica: The testkit does not try the fault if the test uses a
+    // `MeterRegistry`, a `PollableChannel` or `ApplicationEvents`. These objects collect results that the testkit
+    // cannot read.
     /** These objects of libraries collect results, which {@link BeanState} cannot read. */
     private static final List<String> UNREADABLE = List.of(
             "io.micrometer.core.instrument.MeterRegistry",

@@ -21,6 +21,9 @@ final class ListenerKill {
 
     private ListenerKill() {}
 
+    // Reference spring#kills: The testkit stops the listener containers for Kafka, RabbitMQ and JMS in the middle of
+    // their work, and starts them again. Meanwhile, all clients lose their connections, including the clients of the
+    // test. The servers expel the consumers, and abort open transactions.
     /** Stops containers in the middle of their listeners. An interrupt can make a container forget its consumer and its monitor. */
     static void stop(List<Lifecycle> containers, List<Object> parts) {
         List<Thread> stoppers =
@@ -50,6 +53,8 @@ final class ListenerKill {
         }
     }
 
+    // Reference spring#kills: Kafka's producers lose the records that they have not sent yet. They keep them if one of
+    // these records comes from the test, because the test would otherwise lose its input.
     /** Closes the producers of Kafka with their unsent records. The next send gets a new producer. */
     static void resetProducers(ApplicationContext context) {
         callInterrupted("reset", ClusterBeans.ofType(context, "org.springframework.kafka.core.ProducerFactory"));

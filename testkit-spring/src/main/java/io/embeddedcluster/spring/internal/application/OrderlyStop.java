@@ -21,6 +21,9 @@ import org.springframework.util.ReflectionUtils;
  * Stops the running lifecycle beans of an application once, and starts them again. Spring's own processor decides the order. The beans of the test go on,
  * and so do the clients and the web server, which the test shares with the application.
  *
+ * <p>The fault holds a message back until the test has sent its input and waits for the result. Then the beans stop. The message arrives just
+ * before the first listener container stops. {@code ContextDeployments} has the times.
+ *
  * <p>Threading: the thread of a fault.
  */
 final class OrderlyStop extends DefaultLifecycleProcessor {
@@ -73,6 +76,10 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
         });
     }
 
+    // Reference spring#restarts: when an exploration tries it | while a message is on its way to a listener. If your
+    // application has its own `Lifecycle` beans, the exploration also tries it while the application writes to a server
+    // Reference spring#restarts: your application listens for `ContextClosedEvent` | The testkit does not try this
+    // fault, because its restart does not publish the event, and your shutdown code would not run
     /** {@return whether an application has parts to stop, and needs no event for this} The event would close the context of the test. */
     static boolean suits(ApplicationBeans beans) {
         return (hasOwnParts(beans) || listenersOf(beans).findAny().isPresent())
@@ -105,6 +112,12 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
         }
     }
 
+    // Reference spring#restarts: what stops | the `Lifecycle` beans, including the listeners for Kafka, RabbitMQ, JMS
+    // and Redis streams. They stop in the order of Spring's phases and dependencies, and start again after three
+    // seconds. A bean or listener that was not running before the fault stays stopped
+    // Reference spring#restarts: what keeps running | the web server, the clients of the servers, the listeners for
+    // Redis channels, an executor that waits for its tasks on shutdown, and [the beans that belong to the
+    // test](#beans-of-the-test)
     private List<Lifecycle> runningParts(Lifecycle bean) {
         Object target = AopTestUtils.getUltimateTargetObject(bean);
         // The processor of the context is a lifecycle bean too, and would stop all beans.
@@ -131,6 +144,12 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
         return new LinkedHashMap<>(steps);
     }
 
+    // Reference spring#restarts: a bean does not work after `stop()` and a second `start()` | This is not a bug,
+    // because production never starts a stopped bean again. If the test also fails after a restart of the idle beans,
+    // the testkit lists the run as [not judged](../explore-results.md#not-judged)
+    // Reference spring#restarts: the `start()` of a bean throws, or its `stop()` takes longer than
+    // `spring.lifecycle.timeout-per-shutdown-phase` | The run breaks off. The testkit reports no bug, and the summary
+    // lists the run under "no result"
     /**
      * Starts the stopped beans.
      *

@@ -11,13 +11,26 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Ends the application of a test for good, and starts it in a new context. The first context stays open until the end of the test, because it has the
- * servers, the data sources and the beans of the test. Threading: the thread of a fault.
+ * servers, the data sources and the beans of the test.
+ *
+ * <p>Before the end, the call of the application hangs. Meanwhile, the application can take further messages, and Kafka's consumer can commit
+ * automatically. Then the fault cuts all clients off from the servers, and calls {@link #end}.
+ *
+ * <p>Some tests cannot work with a new context. An exploration notices this, because such a test also fails if the context is replaced before the
+ * test begins.
+ *
+ * <p>Threading: the thread of a fault.
  */
 record Replacement(TestContext test, ApplicationBeans first) {
 
     /** The name of the attribute that marks a test whose first context has no application any more. */
     private static final String IS_REPLACED = Replacement.class.getName();
 
+    // Reference spring#a-new-context: An exploration tries the fault just before the application writes to a server, or
+    // just after a commit or an acknowledgement. This call first hangs for six seconds.
+    // Reference spring#a-new-context: The testkit [stops the listeners](#kills), drops the tasks of the executors,
+    // stops the `Lifecycle` beans, and destroys the beans of your own classes. So `@PreDestroy` runs, but reaches no
+    // server.
     /**
      * Ends all work of the application. No server is reachable meanwhile, so the code for an orderly shutdown saves nothing.
      *
@@ -44,6 +57,11 @@ record Replacement(TestContext test, ApplicationBeans first) {
                         .forEach(bean -> first.factory().destroyBean(name, bean)));
     }
 
+    // Reference spring#a-new-context: The new context takes over the servers, the data sources and the mocks, as [a
+    // second replica](#the-second-replica) does. Unlike a replica, it keeps the ids of the old context, such as
+    // `group.instance.id`.
+    // Reference spring#a-new-context: the new context cannot start, or listens to another group, topic or queue than
+    // the old context | The run breaks off. The testkit reports no bug, and the summary lists the run under "no result"
     @SuppressWarnings("ReferenceEquality") // only the same object counts
     private ApplicationBeans startSuccessor() {
         ApplicationBeans second = Replica.load(test, new ReplicaCustomizer(first, "", beans -> {}));
@@ -60,6 +78,14 @@ record Replacement(TestContext test, ApplicationBeans first) {
         return second;
     }
 
+    // Reference spring#a-new-context: The testkit injects the new beans into the fields of the test. After the test
+    // method, both contexts close.
+    // Reference spring#a-new-context: the test keeps a bean of the old context in a parameter, in a final field or as a
+    // spy, or has put values into a bean of the application | The test cannot work with a new context. So the testkit
+    // reports no bug, and lists the run as [not judged](../explore-results.md#not-judged)
+    // Reference spring#a-new-context: the test method copies a bean into a local variable, or passes values to a bean |
+    // You can get a false bug report, because the variable still has the old bean, and the new bean lacks the values.
+    // Use the bean through its field, and put the values into [a bean that belongs to the test](#beans-of-the-test)
     /** A nested test also uses the fields of its enclosing instances. */
     private static void inject(Object instance, ApplicationBeans second) {
         second.factory().autowireBeanProperties(instance, AutowireCapableBeanFactory.AUTOWIRE_NO, false);
@@ -74,6 +100,8 @@ record Replacement(TestContext test, ApplicationBeans first) {
         return test.hasAttribute(IS_REPLACED);
     }
 
+    // Reference spring#a-new-context: a second fault in the same run should kill, restart or replace the new context |
+    // The second fault never fires, because these faults can hit only the original context
     /** @throws IllegalStateException if another fault has replaced the context while this fault waited */
     static void requireFirstContext(TestContext test) {
         if (hasBegun(test)) {

@@ -42,11 +42,17 @@ final class Replica {
         this.held = new HeldBeans(first);
     }
 
+    // Reference spring#limits-of-the-second-replica: Your test never calls the second context. So the fault
+    // `second-replica` needs an application that starts work by itself: in a listener, a scheduled task, a lifecycle
+    // bean or a runner.
+    // Reference spring#limits-of-the-second-replica: The testkit does not try the fault if the context has a parent.
     /** {@return whether a second context would find work by itself} The test calls only the first context. */
     boolean suits() {
         return first.context().getParent() == null && held.areReadable() && findsWork();
     }
 
+    // Reference spring#limits-of-the-second-replica: The fault cannot reveal a bug in a scheduled job that does not run
+    // in the first three seconds of the second context.
     private boolean findsWork() {
         return OrderlyStop.listenersOf(first).findAny().isPresent()
                 || OrderlyStop.hasOwnParts(first)
@@ -57,7 +63,12 @@ final class Replica {
                                 .isEmpty());
     }
 
-    /** {@return a function that closes the second context} */
+    // Reference spring#the-second-replica: The testkit holds back a write of your application until the second context
+    // has run for three seconds, but at most for 20 s. So the second copy can do the same work before the first copy
+    // has finished it.
+    // Reference spring#the-second-replica: If the write is a PostgreSQL statement in auto-commit mode, it runs at once,
+    // and only its commit waits. So both copies can claim the same rows if the statement lacks `FOR UPDATE`.
+    /** {@return a function that closes the second context} The fault calls it when both contexts have done their work. */
     Runnable start(TestContext test) {
         ApplicationBeans second =
                 load(test, new ReplicaCustomizer(first, "second-", beans -> firstMemory = held.memoryIn(beans)));
@@ -101,6 +112,8 @@ final class Replica {
         return copy;
     }
 
+    // Reference spring#second-replica-without-a-result: the second context cannot start, for example because a bean
+    // binds a fixed port | let the bean take a free port
     private static ConfigurableApplicationContext load(MergedContextConfiguration configuration) {
         try {
             return (ConfigurableApplicationContext)
@@ -113,6 +126,8 @@ final class Replica {
         }
     }
 
+    // Reference spring#second-replica-without-a-result: the second context listens to another group, topic or queue
+    // than the first context | give the groups, topics and queues fixed names, without `${random.…}`
     /** A test can give its groups and queues random names. Both contexts then get each message, which they would not in production. */
     static void requireSubscriptions(Set<String> ofFirst, ApplicationBeans second) {
         Set<String> further = subscriptionsOf(second);
@@ -131,6 +146,10 @@ final class Replica {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    // Reference spring#second-replica-without-a-result: the second context has changed a field or called a spy, in a
+    // bean that the test can reach, perhaps through a controller. The test sees only the bean of the first context, so
+    // it would miss this change | let the test read its result from a server, a mock or [a bean that belongs to the
+    // test](#beans-of-the-test)
     private void requireSameMemory(ApplicationBeans second) {
         Map<String, Object> memory = held.memoryIn(second.factory());
         Optional<String> changed = Stream.concat(memory.keySet().stream(), firstMemory.keySet().stream())

@@ -58,6 +58,9 @@ record ReplicaCustomizer(
 
     private static final List<String> PORTS = List.of("server.port", "management.server.port");
 
+    // Reference spring#limits-of-the-second-replica: Both contexts run in one JVM, so they share static fields, the
+    // process id and the host. If your application takes its identity from one of these, you can get a bug report that
+    // does not apply to production.
     /** A deployment gives each replica its own value of these properties. */
     private static final List<String> IDENTITIES = List.of(
             "HOSTNAME",
@@ -77,6 +80,11 @@ record ReplicaCustomizer(
                         new RootBeanDefinition(BeanFactoryPostProcessor.class, () -> this::share));
     }
 
+    // Reference spring#the-second-replica: properties | They are the same as in the first context, except that the web
+    // server takes a free port, and JMX is off
+    // Reference spring#the-second-replica: the ids `HOSTNAME`, `spring.jms.client-id`, and Kafka's
+    // `transaction-id-prefix` and `group.instance.id` | They get the prefix `second-`, so that the two copies have
+    // different identities
     private void copyProperties(MutablePropertySources sources) {
         first.context().getEnvironment().getPropertySources().stream()
                 .filter(source -> !OWN_SOURCES.contains(source.getName()))
@@ -124,6 +132,9 @@ record ReplicaCustomizer(
         });
     }
 
+    // Reference spring#limits-of-the-second-replica: If your test has put values into beans of the application, the
+    // second context lacks these values. Put them into [a bean that belongs to the test](#beans-of-the-test), which
+    // both contexts share.
     private void share(ConfigurableListableBeanFactory replica) {
         BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) replica;
         sharedNames().filter(definitions::containsBeanDefinition).forEach(definitions::removeBeanDefinition);
@@ -133,6 +144,12 @@ record ReplicaCustomizer(
                 new RootBeanDefinition(SmartInitializingSingleton.class, () -> () -> beforeWork.accept(replica)));
     }
 
+    // Reference spring#the-second-replica: servers, containers, data sources, JPA's `EntityManagerFactory` | The second
+    // context uses the objects of the first context. So no SQL script, Flyway or Liquibase runs again
+    // Reference spring#the-second-replica: mocks, and [the beans that belong to the test](#beans-of-the-test) | Both
+    // contexts share them, so they see the work and the events of both copies
+    // Reference spring#the-second-replica: all other beans | The second context creates them anew. Your
+    // `ApplicationRunner` and `CommandLineRunner` beans run again, as in production
     /** A processor acts only in its own context. */
     private Stream<String> sharedNames() {
         Set<String> processors = Stream.of(BeanPostProcessor.class, BeanFactoryPostProcessor.class)

@@ -43,12 +43,23 @@ final class SpringApplication extends HostedApplication {
         return !containers.all().isEmpty() && containers.ofApplication().isEmpty();
     }
 
+    /**
+     * The second step of a kill. Before it, the fault cuts all clients off from all servers. After it, the servers expel the consumers and abort
+     * open transactions, and the returned function starts the listener containers again.
+     */
     @Override
     public Runnable kill(boolean dropsUnsentRecords) {
         Replacement.requireFirstContext(test);
         return killListeners(dropsUnsentRecords);
     }
 
+    // Reference spring#kills: The crash does not stop everything. A JMS listener still finishes its present message,
+    // and Kafka Streams, Spring Cloud Stream and your own threads go on.
+    // Reference spring#kills: Fields and executors keep their contents. To test a crash that loses this state too, use
+    // the fault [`replace-context`](#a-new-context).
+    // Reference spring#kills: If your application lies in the main sources, the crash spares the listeners that belong
+    // to the test. These are the listeners in the test sources, and in [a module of test
+    // helpers](faults-by-name.md#modules).
     private Runnable killListeners(boolean dropsUnsentRecords) {
         ListenerContainers containers = beans().containers();
         List<Lifecycle> running =
@@ -84,6 +95,14 @@ final class SpringApplication extends HostedApplication {
         return OrderlyStop.hasOwnParts(beans());
     }
 
+    // Reference spring#restarts: `@PreDestroy` | The restart does not call these methods, and empties no field. So it
+    // cannot show that a real shutdown loses the work which a bean without a `stop()` keeps in memory
+    // Reference spring#restarts: a bean saves its last work only in `@PreDestroy`, and clears its memory in `start()` |
+    // You can get a false bug report. This restart does not call `@PreDestroy`, so the work is lost, although a real
+    // shutdown would save it
+    // Reference spring#restarts: the test calls a stopped bean, which silently drops the call | You can get a false bug
+    // report. Usually the test waits during the restart. But it can make such a call if it has further threads, or if
+    // the testkit [cannot extend its waits](exploration.md#the-hold)
     @Override
     public Runnable stop(Runnable lastWork) {
         Replacement.requireFirstContext(test);
@@ -92,11 +111,16 @@ final class SpringApplication extends HostedApplication {
         return order::startAgain;
     }
 
+    // Reference spring#a-new-context: the Spring context has a parent context | The testkit does not try this fault
     @Override
     public boolean canBeReplaced() {
         return test.getApplicationContext().getParent() == null;
     }
 
+    // Reference spring#a-new-context: the test is not in a wait when the new context should start, for example because
+    // the test itself has made the call that hangs | The testkit does not replace the context in this run
+    // Reference spring#a-new-context: the application keeps its results only in memory | The testkit reports a bug,
+    // because a crash in production would lose these results too
     @Override
     public Runnable end(boolean dropsUnsentRecords) {
         Replacement.requireFirstContext(test);

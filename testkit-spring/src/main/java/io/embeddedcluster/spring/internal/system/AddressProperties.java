@@ -29,6 +29,8 @@ final class AddressProperties extends EnumerablePropertySource<Object> {
                 new ReplacementNotice(environment, getName(), name -> find(name).isPresent());
     }
 
+    // Reference spring#setup: the Spring properties that the testkit overwrites | the bootstrap servers of Kafka and
+    // Spring Cloud Stream, and the hosts, ports, URLs and nodes of Redis and RabbitMQ
     /** {@return an empty source that comes before the application's own properties} */
     static AddressProperties addTo(ConfigurableApplicationContext context, SpringSystem<?> system) {
         AddressProperties properties = new AddressProperties(system.name(), context.getEnvironment());

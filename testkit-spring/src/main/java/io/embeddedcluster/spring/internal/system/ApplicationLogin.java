@@ -10,6 +10,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
  */
 record ApplicationLogin(ConfigurableEnvironment environment, ClientAccess access) {
 
+    // Reference spring#kafka: `testkit.kafka.keep-login=true` | Set this property to keep all security settings of your
+    // application, including its protocol and key store. The testkit then replaces only the addresses and the trusted
+    // certificates
     /** With this property, the testkit replaces only the addresses and the trusted certificates. */
     static final String KEEP = "testkit.kafka.keep-login";
 
@@ -20,6 +23,9 @@ record ApplicationLogin(ConfigurableEnvironment environment, ClientAccess access
         return environment.getProperty(KEEP, Boolean.class, false);
     }
 
+    // Reference spring#kafka: a login with a client certificate | The testkit gives your application the certificate of
+    // the user that the test declares. Declare only one user, because the testkit does not guess among several. Add
+    // further users with `cluster.users().add(…)`
     /** The certificates of the users are new in each cluster, so the testkit must give one to the application. It must not guess which one. */
     void requireOneCertificate() {
         if (access.showsCertificates() && !access.needsLogin() && access.users().size() > 1 && !isAlwaysKept()) {
@@ -29,6 +35,11 @@ record ApplicationLogin(ConfigurableEnvironment environment, ClientAccess access
         }
     }
 
+    // Reference spring#setup: the test declares a user or a password for Kafka, its schema registry, Redis or RabbitMQ
+    // | Your application logs in with its own configuration, and the server checks this login. So a missing login, a
+    // wrong name, a wrong password or a missing right fails the test
+    // Reference spring#setup: the test declares no user and no password | The testkit overwrites the login that your
+    // application has configured, so that the application can connect to the cluster of the test
     /** {@return whether the testkit replaces a setting of a client} */
     boolean replaces(String name) {
         if (name.startsWith("sasl.")) {

@@ -25,6 +25,8 @@ record ContextSystem<C extends RunningCluster>(
                 context, beans, () -> new ContextCluster(StoredCluster.start(seeded.apply(seed)), configuration));
     }
 
+    // Reference spring#setup: TLS to Kafka, Redis and RabbitMQ | If the cluster has TLS, the testkit turns TLS on in
+    // your application, and makes the application trust the certificates of the nodes
     /** Registers the beans through which the application and its tests use the cluster. */
     void registerBeans(ConfigurableApplicationContext context) {
         context.getEnvironment()

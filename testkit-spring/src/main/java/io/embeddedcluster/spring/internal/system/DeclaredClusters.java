@@ -29,6 +29,8 @@ final class DeclaredClusters {
 
     private DeclaredClusters() {}
 
+    // Reference spring#setup: a project without Kafka | `testkit-spring` depends on `testkit-junit5`, the module for
+    // Kafka. You can exclude this dependency
     static @Nullable ContextCustomizer customizerOf(Class<?> testClass) {
         List<ContextSystem<?>> systems = new ArrayList<>();
         for (ClusterOwner owner : ClusterOwner.ALL) {
@@ -77,6 +79,9 @@ final class DeclaredClusters {
                 .toList();
     }
 
+    // Reference spring#setup: a cluster for a single test method | A Spring test must declare its cluster with an
+    // annotation on the class. The testkit refuses an annotation on a method, `@ClusterTemplate` and
+    // `ClusterExtension`, because the test and the application would get different clusters
     /** {@return the exception for a declaration that is not on the class} */
     static ExtensionConfigurationException refusal(String other, Class<? extends Annotation> annotation) {
         return new ExtensionConfigurationException(

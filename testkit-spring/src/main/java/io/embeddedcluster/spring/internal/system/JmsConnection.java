@@ -16,6 +16,8 @@ record JmsConnection(Supplier<JmsCluster> cluster) implements BeanPostProcessor 
 
     private static final String OF_BOOT = "org\\.springframework\\.boot\\..*\\.";
 
+    // Reference spring#activemq: Spring Boot's starter for ActiveMQ | Its client works with both brokers of the
+    // testkit, Artemis and ActiveMQ Classic. The starter for Artemis works only with Artemis
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (bean.getClass().getName().matches(OF_BOOT + "ArtemisProperties")

@@ -12,6 +12,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 enum JmsSpringSystem implements SpringSystem<JmsCluster> {
     JMS;
 
+    // Reference spring#activemq: Spring's JMS listener container | After a lost connection, it waits five seconds
+    // before it connects again, so your test must wait that long
     @Override
     public void registerBeans(
             ConfigurableApplicationContext context, ClusterSpec<JmsCluster> spec, Supplier<JmsCluster> jms) {

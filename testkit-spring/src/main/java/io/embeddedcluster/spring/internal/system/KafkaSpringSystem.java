@@ -26,6 +26,8 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
     public void registerBeans(
             ConfigurableApplicationContext context, ClusterSpec<Cluster> spec, Supplier<Cluster> kafka) {
         ClusterBeans.register(context, Cluster.class, () -> kafka.get());
+        // Reference spring#kafka: `@RetryableTopic` | The cluster needs at least as many brokers as the
+        // `replicationFactor` of this annotation
         ClusterPlan plan = ((KafkaClusterSpec) spec).plan();
         context.getBeanFactory().addBeanPostProcessor(new ShareFactoryAddresses(kafka));
         if (plan.brokers() > 0) {
@@ -35,6 +37,7 @@ enum KafkaSpringSystem implements SpringSystem<Cluster> {
                 setRegistry(properties, kafka);
             }
         }
+        // Reference spring#kafka: TLS and logins | They need Spring Boot 3.2 or newer
         if (!plan.access().isOpen()) {
             ConfigurableEnvironment environment = context.getEnvironment();
             ApplicationLogin login = new ApplicationLogin(environment, plan.access());

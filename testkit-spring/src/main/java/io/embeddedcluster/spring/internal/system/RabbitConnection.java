@@ -77,6 +77,8 @@ public record RabbitConnection(ConfigurableEnvironment environment, Supplier<Rab
         }
         properties.setPropertyValue("username", user);
         properties.setPropertyValue("password", password);
+        // Reference spring#rabbitmq: the virtual host of your application | The testkit sets it to `/`. But if the test
+        // declares virtual hosts, in `default_vhost` or in the `definitions`, your application keeps its own value
         boolean hasVirtualHosts =
                 !rabbit.virtualHost().equals("/") || !defined(rabbit, "vhosts").isEmpty();
         properties.setPropertyValue("virtualHost", hasVirtualHosts ? virtualHost : "/");
@@ -110,6 +112,9 @@ public record RabbitConnection(ConfigurableEnvironment environment, Supplier<Rab
         properties.setPropertyValue("addresses", rabbit.addresses());
     }
 
+    // Reference spring#setup: your own bean of type `RabbitConnectionDetails`, `ArtemisConnectionDetails` or
+    // `ActiveMQConnectionDetails` | If the bean names a server other than the testkit's, the context does not start,
+    // because no fault would reach the application
     /** With connection details of its own, the application would use another server, and no fault of the test would reach it. */
     private void requireOfCluster(Object details, String beanName) {
         List<String> ofCluster =

@@ -12,6 +12,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 enum RabbitSpringSystem implements SpringSystem<RabbitCluster> {
     RABBITMQ;
 
+    // Reference spring#rabbitmq: Spring's direct listener container | After a fault, it is slow to recover, because it
+    // looks for lost consumers only every ten seconds. Shorten `monitorInterval` and `failedDeclarationRetryInterval`,
+    // as [this test](../../testkit-spring/src/test/java/io/embeddedcluster/spring/RabbitNodeLossTest.java) does
     @Override
     public void registerBeans(
             ConfigurableApplicationContext context, ClusterSpec<RabbitCluster> spec, Supplier<RabbitCluster> rabbit) {
@@ -23,6 +26,8 @@ enum RabbitSpringSystem implements SpringSystem<RabbitCluster> {
         context.getBeanFactory().addBeanPostProcessor(new RabbitConnection(context.getEnvironment(), rabbit));
     }
 
+    // Reference spring#rabbitmq: Spring Boot 4.2 | Use `spring-boot-starter-rabbitmq`. In this release,
+    // `spring-boot-starter-amqp` speaks only AMQP 1.0, which the testkit's RabbitMQ lacks
     /** An application with a client for each protocol can use AMQP 1.0 for another server. */
     private static void refuseAmqpOnePointZero() {
         boolean hasOnePointZero = ClusterBeans.firstType(

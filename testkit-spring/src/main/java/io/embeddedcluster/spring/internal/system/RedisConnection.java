@@ -37,6 +37,11 @@ record RedisConnection<T>(Class<T> type) {
                 "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails");
     }
 
+    // Reference spring#redis: `spring.data.redis.database` | The testkit does not change this property, so your
+    // application uses its usual database number
+    // Reference spring#redis: the properties `lettuce.cluster.refresh`, which refresh the topology of a Redis Cluster |
+    // Spring Boot 3.5 ignores them unless you also set a property of `spring.data.redis.cluster`, such as
+    // `max-redirects`
     /** @param application has the application's own properties */
     T to(RedisCluster redis, Environment application) {
         String kind = redis.isCluster() ? "Cluster" : redis.sentinels().isEmpty() ? "Standalone" : "Sentinel";
@@ -87,6 +92,7 @@ record RedisConnection<T>(Class<T> type) {
         return Bundles.trusting(trusted);
     }
 
+    // Reference spring#redis: TLS | It needs Spring Boot 3.5 or newer
     static ExtensionConfigurationException tooOldForTls() {
         return new ExtensionConfigurationException(
                 "@EmbeddedRedis: tls = true with an older Spring Boot (expected: Spring Boot 3.5 or newer)");

@@ -31,6 +31,9 @@ final class ReplacementNotice {
         this.isReplaced = isReplaced;
     }
 
+    // Reference spring#setup: your test sets an address property itself, such as `spring.kafka.bootstrap-servers` | The
+    // testkit overwrites your value with the address of its cluster, and prints a line about it. If your application
+    // needs a second server, give it this address in a property with another name
     /** Call it when the application reads an address. By then, the test has added its dynamic properties. */
     void printOnce() {
         if (isDone.getAndSet(true)) {

@@ -11,6 +11,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 enum RocketMqSpringSystem implements SpringSystem<RocketMqCluster> {
     ROCKETMQ;
 
+    // Reference spring#rocketmq: RocketMQ's Spring Boot starter 2.3 | The testkit overwrites `rocketmq.name-server`. It
+    // refuses a listener or client bean that names another name server. Leave the `access-key` properties empty
     static final String NAME_SERVER = "rocketmq.name-server";
 
     @Override

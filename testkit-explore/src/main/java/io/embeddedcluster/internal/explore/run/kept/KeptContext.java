@@ -60,6 +60,10 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
         }
     }
 
+    // Reference spring#reuse-of-a-context: after a run, data remains in a queue, in Redis, in ZooKeeper, or in a
+    // database that the testkit cannot restore | delete this data in `@BeforeEach`
+    // Reference spring#reuse-of-a-context: the application or the test has changed a file in `java.io.tmpdir` | delete
+    // the file in `@BeforeEach`
     /** Compares the state before the test method with the state of the first run. */
     public void testBegins(JoinedWorld world) {
         members = world.members();
@@ -96,6 +100,16 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
         return difference;
     }
 
+    // Reference spring#reuse-of-a-context: the test has `@DirtiesContext` | remove the annotation
+    // Reference spring#reuse-of-a-context: the application has a cache, a circuit breaker, a Reactor sink, Kafka
+    // Streams, a compacted topic or RocketMQ | not possible: each run needs a new context
+    // Reference spring#reuse-of-a-context: the test uses `world.effects` or `world.application`, or compares `db.rows`
+    // with a topic | not possible: each run needs a new context
+    // Reference spring#reuse-of-a-context: the test uses a bean of WireMock or GreenMail, or a database that has [no
+    // proxy of the testkit](../databases.md#where-the-link-comes-from) in front of it | not possible: each run needs a
+    // new context
+    // Reference spring#reuse-of-a-context: the test reads and writes a file outside `java.io.tmpdir`, or uses an
+    // external server | not possible: each run needs a new context. The summary does not mention this reason
     /** Brings the data back for the next run, or returns why no run can follow. */
     public Optional<String> restore() {
         if (!application.orElseThrow().isRunning()) {

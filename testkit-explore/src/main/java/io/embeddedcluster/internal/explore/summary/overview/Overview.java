@@ -30,6 +30,14 @@ public record Overview(List<Summary> summaries, Map<Path, Summary> files, List<S
     /** The name of the page. */
     public static final String PAGE = "explorations.html";
 
+    // Reference reports#all-explorations-of-a-build: `explorations.html` lies in the folder `target` or `build` of the
+    // root project. If there is no such folder, the page is in [the folder of the
+    // reports](settings.md#the-folder-of-the-reports).
+    // Reference reports#all-explorations-of-a-build: If you combine the results of several machines with
+    // [`testkit-standalone.jar merge`](../ci.md#explore-each-night), the page is in the first folder that you pass to
+    // this command.
+    // Reference reports#all-explorations-of-a-build: With a Gradle daemon or an IDE, `explorations.html` can include
+    // earlier builds. It lists all explorations since the daemon or the IDE was started, and shows this start time.
     /**
      * Writes the page into a folder, and the summary of the job if this is a job of GitHub Actions.
      *
@@ -51,6 +59,10 @@ public record Overview(List<Summary> summaries, Map<Path, Summary> files, List<S
         return lines;
     }
 
+    // Reference reports#all-explorations-of-a-build: In GitHub Actions, the testkit also writes the overview into the
+    // job summary, with at most 100 bugs and 100 tests. The commands `explore` and `merge` of `testkit-standalone.jar`
+    // do the same. To turn this off, set the environment variable `GITHUB_STEP_SUMMARY` to an empty value for the build
+    // or the command.
     /** Writes only the summary of the job, if this is a job of GitHub Actions. Returns the reason if it could not be written. */
     public Optional<String> showInJob() {
         return JobSummary.ofEnvironment()
@@ -66,6 +78,8 @@ public record Overview(List<Summary> summaries, Map<Path, Summary> files, List<S
         return Files.write(folder.resolve(PAGE), page.getBytes(StandardCharsets.UTF_8));
     }
 
+    // Reference reports#all-explorations-of-a-build: `explorations.html` has hyperlinks to the page of each
+    // exploration. If you copy it to another place, copy these pages too, and keep the folder structure.
     /** Finds the pages of the explorations, relative to a folder. */
     private final class PageLinks implements OverviewMarkup.Links {
         private final Path folder;
