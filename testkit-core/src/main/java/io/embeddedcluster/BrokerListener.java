@@ -13,6 +13,13 @@ import java.util.Properties;
  * Admin tool = Admin.create(cluster.listener(PLAINTEXT).clientProperties());
  * }</pre>
  *
+ * <p>A tool in your test may need a port without TLS or login. {@link ClusterBuilder#extraListeners}, and the attribute of the same name in
+ * {@code @EmbeddedCluster}, give each broker such an additional port. All other clients keep using the protocol of {@code security}.
+ *
+ * <p>All listeners share the users, the ACLs, the certificates and {@code ssl.client.auth}. A user with a login on one listener and a
+ * certificate on another has two principals, such as {@code User:shop} and {@code User:CN=shop}. {@link Users#grant} uses the principal of
+ * the login if the protocol of {@code security} has a login, and otherwise the principal of the certificate.
+ *
  * <p>Threading: any thread.
  */
 public final class BrokerListener {

@@ -159,8 +159,8 @@ public final class Cluster implements RunningCluster {
     }
 
     /**
-     * Starts one more broker, and returns when it is registered. The broker has the next node id, and the configs for all brokers. It has
-     * no partitions until an administrator moves a partition there or creates a topic.
+     * Starts one more broker, and returns when it is registered. The broker has the next node id, the configs for all brokers, the Kafka
+     * release of the last broker, and the next zone in turn. It has no partitions until an administrator moves a partition there or creates a topic.
      *
      * @throws IllegalStateException if the cluster has no brokers, has 32 brokers, or is closed
      * @throws ClusterStateException if the broker was not registered in time
@@ -208,7 +208,7 @@ public final class Cluster implements RunningCluster {
      * Starts one more quorum node, and returns when it follows the ensemble and serves clients. The node has the next id. It becomes a
      * member of the ensemble only when a client calls {@code admin.reconfigure(node.serverLine(), null, null, -1, null)}. This needs {@code
      * quorumConfig("reconfigEnabled", "true")}, and {@code skipACL=yes} or a super user. As in ZooKeeper, a node that is not yet a member
-     * can start again only with an empty disk.
+     * can start again only with an empty disk. A broker knows only the quorum nodes that existed when the broker started.
      *
      * @throws IllegalStateException if the ensemble is one standalone node, or the cluster is closed
      * @throws ClusterStateException if the node did not serve in time

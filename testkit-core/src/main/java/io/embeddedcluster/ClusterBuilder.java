@@ -49,6 +49,18 @@ public final class ClusterBuilder extends BuilderWithDefaults {
     /**
      * Names the cluster, so that one world can have several Kafka clusters. The nodes then have names such as {@code east-broker-1}.
      *
+     * <p>{@link io.embeddedcluster.world.World#of World.of(east, west)} joins the clusters in one world. These rules then apply:
+     *
+     * <ul>
+     *   <li>The clusters share one HTML report.
+     *   <li>The {@code properties()} that the testkit gives to an application that it starts have the name of the cluster before each key,
+     *       as in {@code east.bootstrap.servers}.
+     *   <li>A {@link io.embeddedcluster.world.ClusterLink} carries the connections of clients to one cluster, so the other direction needs
+     *       a second link.
+     *   <li>A check of your application's work, such as {@code happenedOnceFor("orders")}, is refused if two clusters have a topic with
+     *       this name, because the name is ambiguous.
+     * </ul>
+     *
      * @param name a word in lower case, such as {@code east}
      */
     public ClusterBuilder name(String name) {
@@ -100,6 +112,14 @@ public final class ClusterBuilder extends BuilderWithDefaults {
      * Spreads the nodes over the racks {@code a}, {@code b}, {@code c} and so on. Brokers take the racks in turn, and so do quorum nodes.
      * {@link Cluster#zone} returns the nodes of a rack.
      *
+     * <p>If you set {@code broker.rack} for a broker, the broker lies in this zone.
+     *
+     * <p>A consumer reads from the replica in its own zone if it sets a rack, such as {@code client.rack=a}, and the brokers have
+     * {@code replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector}.
+     *
+     * <p>The fault {@code isolate(zone)} cuts a zone off from the other nodes, but not from the clients. So a consumer can keep fetching
+     * from a former leader in this zone until the consumer's {@code metadata.max.age.ms} is over.
+     *
      * @param count at most the number of brokers; 0, the default, for no zones
      */
     public ClusterBuilder zones(int count) {
@@ -114,7 +134,9 @@ public final class ClusterBuilder extends BuilderWithDefaults {
      *
      * <p>The ensemble notices that a broker is gone when the broker's session expires. Brokers ask for a session timeout of 6 seconds,
      * unless {@code zookeeper.session.timeout.ms} is set, because an external ensemble does not compensate for pauses of this JVM. The
-     * ensemble may grant a longer timeout; its minimum is twice its {@code tickTime} by default.
+     * ensemble may grant a longer timeout; its minimum is twice its {@code tickTime} by default. The timeout also runs at a breakpoint.
+     *
+     * <p>No fault hits the connections to this ensemble, so an isolated broker keeps its session and remains a leader.
      *
      * @param connectString {@code host:port}, several joined by commas
      */
@@ -130,7 +152,7 @@ public final class ClusterBuilder extends BuilderWithDefaults {
     /**
      * Lets the brokers look like an older release. They offer clients only the APIs, versions and features of this release.
      *
-     * @param release {@code 2.8}, {@code 3.3}, {@code 3.6}, {@code 3.9}, or {@code 4.0} to {@code 4.4}, which is the default
+     * @param release {@code 2.8}, {@code 3.0} to {@code 3.9}, or {@code 4.0} to {@code 4.4}, which is the default
      */
     public ClusterBuilder kafkaVersion(String release) {
         kafkaVersion = String.valueOf(release); // null is refused as any other unknown release
@@ -150,7 +172,7 @@ public final class ClusterBuilder extends BuilderWithDefaults {
 
     /**
      * Gives each broker more ports, for clients that connect in another way than {@link #security} says. {@link Cluster#listener} has their
-     * addresses and settings. All listeners have the same users and certificates.
+     * addresses and settings. {@link BrokerListener} says what the listeners share.
      *
      * @param protocols one for each further listener, none by default; {@link #start()} refuses two listeners with the same protocol
      */
@@ -226,7 +248,7 @@ public final class ClusterBuilder extends BuilderWithDefaults {
 
     /**
      * Sets a config of every broker, for example {@code auto.create.topics.enable}, or of one broker, for example {@code
-     * broker-2.broker.rack}. The config of one broker has priority.
+     * broker-2.broker.rack}. The config of one broker has priority. The prefix never has the {@linkplain #name name} of the cluster.
      */
     public ClusterBuilder brokerConfig(String key, String value) {
         brokerConfig.put(key, value);

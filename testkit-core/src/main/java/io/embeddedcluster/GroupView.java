@@ -9,10 +9,10 @@ import java.util.Optional;
  * @param id the id of the group
  * @param coordinator the broker that coordinates the group
  * @param protocol {@code classic}; {@code consumer} if the coordinator assigns the partitions (KIP-848); {@code streams} if it assigns the
- *     tasks of Kafka Streams (KIP-1071). A member of such a group has the input partitions of its active tasks
+ *     tasks of Kafka Streams (KIP-1071). Each stream thread is a member of such a group, and has the input partitions of its active tasks
  * @param state as Kafka's tools show it: {@code Empty} or {@code Stable}; during a rebalance {@code PreparingRebalance} and {@code
  *     CompletingRebalance} in the classic protocol, {@code Assigning} and {@code Reconciling} in the other protocols, and {@code NotReady} while a streams group
- *     lacks a topic
+ *     lacks a topic or has a badly partitioned topic
  * @param epoch the generation or group epoch, which rises with each rebalance; 0 for a classic group on the engine {@code
  *     existing}
  * @param members the members, in the order in which they joined

@@ -37,6 +37,9 @@ public final class ShareGroupAwait {
      * Waits until each partition of the group has a start offset. By default, a new group skips the records that are older than its first
      * fetch; it gets all records that the test sends after this wait.
      *
+     * <p>To let a new group read the older records too, set {@code share.auto.offset.reset=earliest} on the group with
+     * {@code Admin.incrementalAlterConfigs}, before the consumer starts.
+     *
      * @throws UnsupportedOperationException if the engine lacks {@link EngineCapability#SHARE_LOCKS}
      */
     public void hasStartOffsets() {
@@ -50,7 +53,13 @@ public final class ShareGroupAwait {
                                 .allMatch(partition -> partition.startOffset() != ShareGroupView.UNKNOWN));
     }
 
-    /** Waits until the group has finished all records of its partitions. A record that the group has archived or skipped is finished too. */
+    /**
+     * Waits until the group has finished all records of its partitions. A record that the group has archived or skipped is finished too.
+     *
+     * <p>The lag falls even when a consumer rejects a record. So a lag of zero does not prove that your application has done its work.
+     * Check the work itself, such as the shipped orders, with {@link io.embeddedcluster.world.Effects}. Do not check their sequence,
+     * because a share group can deliver records out of order.
+     */
     public void hasNoLag() {
         matches("has no lag", view -> !view.partitions().isEmpty() && view.lag() == 0);
     }

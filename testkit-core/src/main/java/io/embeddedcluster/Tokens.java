@@ -11,6 +11,12 @@ import java.util.Properties;
  *
  * <p>Tokens have no scopes, and brokers accept no tokens of another issuer.
  *
+ * <p>If {@code OAUTHBEARER} is the first mechanism in the broker config {@code sasl.enabled.mechanisms}, injected clients and Spring fetch
+ * their tokens from the {@linkplain #url() token endpoint} of the cluster. So you need no identity provider.
+ *
+ * <p>For 30 seconds after the expiry of a token, a broker still accepts a login with this token, and then closes the connection. To get a
+ * {@code SaslAuthenticationException} at once, set {@code sasl.oauthbearer.clock.skew.seconds=0} on the brokers.
+ *
  * <p>Threading: any thread.
  */
 public final class Tokens {
@@ -34,6 +40,15 @@ public final class Tokens {
     /**
      * Returns the URL of the token endpoint, for {@code sasl.oauthbearer.token.endpoint.url}. It serves the grant
      * {@code client_credentials}: the client id is the name of a user, and the client secret is its password.
+     *
+     * <p>The clients that the testkit configures fetch their tokens with the testkit's own handler, which needs no further steps. To use
+     * Kafka's {@code OAuthBearerLoginCallbackHandler} instead, take these steps:
+     *
+     * <ul>
+     *   <li>Name the handler in {@code sasl.login.callback.handler.class}.
+     *   <li>Add the dependency {@code jackson-databind}. From kafka-clients 4.1 on, also add {@code jose4j}.
+     *   <li>From kafka-clients 4.0 on, set the system property {@code org.apache.kafka.sasl.oauthbearer.allowed.urls} to this URL.
+     * </ul>
      */
     public String url() {
         return tokens.url();

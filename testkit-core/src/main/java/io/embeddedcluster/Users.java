@@ -12,6 +12,12 @@ import java.util.Map;
  *
  * <p>A change of a user or password counts for later logins. As with real brokers, a client that has logged in stays connected, unless
  * {@code connections.max.reauth.ms} makes it log in again. A change of rights counts for the next request.
+ *
+ * <p>SCRAM needs user names in ASCII, as in Kafka. This class does not show the SCRAM credentials that you have set through Kafka's
+ * {@code Admin}.
+ *
+ * <p>The brokers check rights if any user has ACLs at the start, or if {@code authorizer.class.name} names the {@code StandardAuthorizer}.
+ * A client without a login is {@code User:ANONYMOUS}. The methods of {@link Cluster} need no ACLs.
  */
 public final class Users {
 
@@ -68,7 +74,8 @@ public final class Users {
     }
 
     /**
-     * Removes a user. As in Kafka, its ACLs stay, and its TLS certificate stays valid.
+     * Removes a user. As in Kafka, its ACLs stay, and its TLS certificate stays valid. To lock out a user with a certificate,
+     * {@linkplain #revoke revoke} the user's ACLs.
      *
      * @throws IllegalArgumentException if there is no such user
      */
@@ -100,7 +107,13 @@ public final class Users {
 
     /**
      * Returns the TLS certificate of a user. {@link Cluster#clientProperties(String)} names it already. The certificate of the user {@code
-     * shop} has the name {@code CN=shop}. If the name of a user has an equals sign, it is the whole name of the certificate.
+     * shop} has the name {@code CN=shop}. A user name with an equals sign, such as {@code CN=shop,O=acme}, is the whole name of the certificate.
+     *
+     * <p>For mutual TLS, set the broker config {@code ssl.client.auth=required}. The cluster then creates a certificate for each user.
+     *
+     * <p>The principal of this certificate is {@code User:CN=shop}. With {@code SASL_SSL}, the principal comes from the login instead. The
+     * broker config {@code ssl.principal.mapping.rules} changes the principal of a certificate. If no rule matches, the broker closes the
+     * connection.
      *
      * @throws IllegalArgumentException if there is no such user
      * @throws IllegalStateException if the broker config {@code ssl.client.auth} is {@code none}, which is the default
@@ -114,13 +127,21 @@ public final class Users {
         return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.EXPIRED));
     }
 
-    /** Returns a {@linkplain #certificate certificate} of a user from an issuer that the brokers do not trust. */
+    /**
+     * Returns a {@linkplain #certificate certificate} of a user from an issuer that the brokers do not trust.
+     *
+     * <p>A Java client does not send such a certificate. So with {@code ssl.client.auth=requested}, the client is anonymous.
+     */
     public ClientCertificate certificateOfUnknownIssuer(String name) {
         return ClientCertificate.of(users.certificate(name, UserCertificate.Kind.OF_UNKNOWN_ISSUER));
     }
 
     /**
-     * Adds an ACL, and returns when the brokers obey it. A broker that is paused or cut off from the quorum learns of it later.
+     * Adds an ACL, and returns when the brokers obey it. A broker that is paused or cut off from the quorum learns of it later. If you
+     * change ACLs through Kafka's {@code Admin} instead, the call can return before the brokers obey the change.
+     *
+     * <p>An ACL is a text with the operations, the resource type and the resource name. The cluster needs no name. An ACL can also forbid,
+     * or apply only to some addresses:
      *
      * <pre>
      * read topic orders                  one operation on one topic
@@ -129,8 +150,14 @@ public final class Users {
      * write transactional-id payments
      * describe-configs cluster
      * deny read topic secrets from 127.0.0.1
+     * read topic orders from 10.0.0.0/8
      * </pre>
      *
+     * <p>A producer needs {@code write} on its topic. A consumer needs {@code read} on its topic and on its group. If a client has no right
+     * to a topic at all, the refused operation is DESCRIBE, because the broker checks it before READ or WRITE.
+     *
+     * @param name the name of the user, such as {@code shop}. In contrast, {@code super.users} and {@code Admin} need the principal, such as
+     *     {@code User:CN=shop}
      * @throws IllegalArgumentException if there is no such user, or if the text has another form
      * @throws IllegalStateException if the brokers check no rights, or if no broker reaches the quorum in time
      */

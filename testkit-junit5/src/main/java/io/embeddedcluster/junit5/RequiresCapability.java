@@ -22,6 +22,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>On a class, the annotation skips all tests of the class. A skipped test does not start its cluster. There are two exceptions: the
  * constructor or a field of the test class receives something from the cluster, because JUnit creates the instance first; or the engine
  * notices only when it runs that this machine lacks the capability.
+ *
+ * <p>If the test has several Kafka clusters, the annotation applies to all of them.
  */
 @Documented
 @Inherited

@@ -18,6 +18,9 @@ public interface NodeFaults {
     /**
      * Selects the kind of Kafka request that a fault will hit, such as {@code PRODUCE}.
      *
+     * <p>A share consumer sends its acknowledgements in two kinds of requests, {@code SHARE_ACKNOWLEDGE} and {@code SHARE_FETCH}. To lose
+     * an acknowledgement, inject your fault into both kinds.
+     *
      * @throws IllegalArgumentException if the node is not a broker
      */
     KafkaRequestFaults request(KafkaRequest request);

@@ -74,6 +74,8 @@ final class BrokerSettings {
         return areChanged;
     }
 
+    // Reference kafka#time: the cluster notices that the process of a broker has died | when the broker's session
+    // expires, after 9 s or 18 s | after 50 ms | `zookeeper.session.timeout.ms`
     /** {@return whether the test has set the session timeout of any broker for the start of the cluster} */
     boolean isSessionTimeoutSet() {
         return atStart.byId().values().stream().anyMatch(BrokerSettings::hasSessionTimeout);

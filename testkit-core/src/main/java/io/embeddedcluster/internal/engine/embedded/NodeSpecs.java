@@ -110,6 +110,8 @@ final class NodeSpecs {
         }
     }
 
+    // Reference kafka#refused-security-configs: `ssl.principal.mapping.rules`, if no client is identified by a
+    // certificate
     private void requireUseOfPrincipalRules() {
         if (plan.brokerConfig().containsKey(BrokerConfig.PRINCIPAL_RULES)
                 && (!plan.access().hasCertificates()
@@ -125,6 +127,9 @@ final class NodeSpecs {
         return mutualTls == null ? user : mutualTls.principalName(user);
     }
 
+    // Reference kafka#security-and-quotas: The cluster makes the certificates, and trusts no other authority.
+    // Reference kafka#security-and-quotas: If a TLS handshake fails, our broker closes the connection after 100 ms. If
+    // the client has sent plaintext, the broker closes it at once.
     /** {@return what a port with TLS demands of clients} */
     TlsPolicy brokerTls() {
         return mutualTls == null ? TlsPolicy.REQUIRED : mutualTls.policy();

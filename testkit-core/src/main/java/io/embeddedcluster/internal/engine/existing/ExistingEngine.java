@@ -73,6 +73,8 @@ final class ExistingEngine extends AdminEngine {
         }
     }
 
+    // Reference kafka#the-engine-existing: The testkit creates the topics of the test on your cluster, and deletes them
+    // afterwards. If one of these topics already exists, the test fails. The testkit changes nothing else.
     private void createTopics(ClusterPlan plan) {
         try {
             topics().create(plan.topics());

@@ -27,6 +27,8 @@ public final class ExistingProvider implements EngineProvider {
             EngineCapability.GROUPS,
             EngineCapability.TRANSACTIONS);
 
+    // Reference kafka#the-engine-existing: Set the system property `embeddedcluster.bootstrap.servers` to the address
+    // of the cluster, or `embeddedcluster.client.properties` to the path of a file of client properties.
     private static final String SERVERS = "embeddedcluster.bootstrap.servers";
     private static final String CLIENT_PROPERTIES = "embeddedcluster.client.properties";
 
@@ -58,6 +60,8 @@ public final class ExistingProvider implements EngineProvider {
         return ExistingEngine.connect(plan, client);
     }
 
+    // Reference kafka#the-engine-existing: The engine does not support faults, restarts, `check()`, `zones`, broker
+    // configs and a cluster with a name.
     private static void requireNoConfigs(ClusterPlan plan) {
         if (plan.zones() > 0) {
             throw new IllegalArgumentException("zones: " + plan.zones() + " (expected: none, because engine " + NAME

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#security-and-quotas: Our brokers do not log in to each other, and need no ACLs for replication.
 /**
  * How clients connect to brokers. Brokers always reach one another without TLS and without a login.
  *
@@ -197,6 +198,7 @@ public record ClientAccess(
             throw new IllegalArgumentException("security: " + protocol + ", extraListeners: " + extraListeners
                     + " (expected: each protocol once)");
         }
+        // Reference kafka#refused-security-configs: `ssl.client.auth` without TLS
         if (hasCertificates && !hasTls()) {
             throw new IllegalArgumentException(
                     BrokerConfig.CLIENT_AUTH + " is set, but security: " + protocol + " (expected: SSL or SASL_SSL)");

@@ -33,6 +33,8 @@ public final class ContainerProvider implements EngineProvider {
         return Set.of(KafkaImage.NAME);
     }
 
+    // Reference kafka#the-engine-containers: The image is `apache/kafka` in the version of your `kafka-clients`, unless
+    // you set the system property `embeddedcluster.kafka.image`.
     @Override
     public KafkaEngine start(ClusterPlan plan, Map<String, String> settings) {
         String image = settings.get(KafkaImage.NAME);

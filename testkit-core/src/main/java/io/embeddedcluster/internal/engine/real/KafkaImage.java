@@ -28,6 +28,7 @@ record KafkaImage(String name) implements KafkaCode {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(20);
     private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(10);
 
+    // Reference kafka#the-engine-containers: The engine needs the command `docker`. Without Docker, the tests fail.
     /**
      * Downloads the image if this machine does not have it.
      *
@@ -51,6 +52,8 @@ record KafkaImage(String name) implements KafkaCode {
         return new KafkaImage(name);
     }
 
+    // Reference kafka#the-engine-containers: The test must run on Linux and outside of a container, because the
+    // containers share the network, the process ids and a folder with the test.
     /** On other systems, Docker runs in a virtual machine, which has its own network and its own process ids. */
     static void requireLinux(String operatingSystem) {
         if (!operatingSystem.equals("Linux")) {

@@ -34,8 +34,13 @@ record KafkaJars(List<Path> entries, String version) implements KafkaCode {
     private static final Pattern PART_JAR = Pattern.compile(
             "kafka-(?:clients|server|server-common|metadata|raft|storage|storage-api)-(\\d+\\.\\d+\\.\\d+.*)\\.jar");
 
+    // Reference kafka#the-engine-kafka: The engine needs Kafka 3.9 or newer, and kafka-clients 3.7 or newer. Share
+    // groups need kafka-clients 4.2.
     private static final Version OLDEST_VERSION = Version.parse("3.9");
 
+    // Reference kafka#the-engine-kafka: Set the system property `embeddedcluster.kafka.home` to the folder of an
+    // unpacked release, or add the test dependency `org.apache.kafka:kafka_2.13`. This dependency must have the same
+    // version as `kafka-clients`. Under Spring Boot, omit both versions, because Spring Boot sets them.
     /**
      * Finds the jars in the folder of a distribution, or on the class path of this JVM.
      *

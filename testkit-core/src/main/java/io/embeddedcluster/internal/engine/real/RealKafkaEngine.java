@@ -36,6 +36,16 @@ import java.util.stream.Stream;
 /** The engine that runs Apache Kafka in child processes. Threading: any thread but an event loop. */
 final class RealKafkaEngine extends AdminEngine {
 
+    // Reference kafka#the-engine-kafka: The engine supports kills, pauses, zones, restarts with other configs, faults
+    // of links, requests and broker certificates, TLS, PLAIN and SCRAM.
+    // Reference kafka#what-real-brokers-cannot-do: Both engines lack power loss, wiped disks, slow nodes,
+    // upgrades, added nodes, faults of disks and clocks, stale metadata, planted bugs, client certificates, OAuth and
+    // further listeners.
+    // Reference kafka#what-real-brokers-cannot-do: `cluster.journal()` has only the actions and faults of the test, and
+    // no events inside the brokers. There is no [history](../checks.md#histories) of requests.
+    // Reference kafka#what-real-brokers-cannot-do: Real brokers do not report the locks of a share group, so `locks()`,
+    // `lockOf`, `hasStartOffsets()` and `endLocks()` are refused. The lag of a share group is unknown until the first
+    // acknowledgement.
     private static final Set<Capability> ALL_CAPABILITIES = Set.of(
             NodeCapability.KILL,
             NodeCapability.SHUTDOWN,
@@ -100,6 +110,9 @@ final class RealKafkaEngine extends AdminEngine {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    // Reference kafka#the-engine-kafka: The quorum consists of real KRaft controllers, and `cluster.quorumLeader()`
+    // returns the active controller. `cluster.controller()` throws an exception, because it must return a broker, and
+    // no broker is a controller here. Kafka 3.9 can use your own ZooKeeper servers (`quorumConnectString`) instead.
     /** The quorum is not part of this cluster, but clients can connect to it. */
     private static Set<Capability> capabilitiesOnZooKeeper() {
         return capabilitiesOnThisMachine().stream()
@@ -108,6 +121,8 @@ final class RealKafkaEngine extends AdminEngine {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    // Reference kafka#the-engine-kafka: A start takes many seconds. `start()` of a node returns while the server is
+    // still booting. If you call `await()` meanwhile, its timeout is two minutes longer.
     /**
      * Starts a cluster.
      *
@@ -138,6 +153,8 @@ final class RealKafkaEngine extends AdminEngine {
         }
     }
 
+    // Reference kafka#what-real-brokers-cannot-do: Both engines refuse `kafkaVersion`, `schemaRegistry`, `observers`,
+    // `quorumConfig` and `brokers = 0`.
     private static void requireNoZooKeeper(String name, ClusterPlan plan) {
         if (plan.brokers() == 0 || plan.observers() > 0 || !plan.quorumConfig().isEmpty()) {
             throw new IllegalArgumentException("brokers: " + plan.brokers() + ", observers: " + plan.observers()

@@ -33,6 +33,7 @@ final class ServerConfigs {
     private static final String UNCLEAN_INTERVAL = "unclean.leader.election.interval.ms";
     private static final long HEARTBEAT_MILLIS = 200;
 
+    // Reference kafka#the-engine-kafka: A failover takes 2 s, or 6 s with ZooKeeper.
     /** These decide how fast a cluster notices and repairs something. The brokers in this JVM have similar values. */
     private static final Map<String, String> FAST = Map.ofEntries(
             Map.entry(SESSION_TIMEOUT, "2000"),
@@ -194,6 +195,8 @@ final class ServerConfigs {
         return configs;
     }
 
+    // Reference kafka#the-engine-kafka: The testkit lowers Kafka's minimums for timeouts, so that your test can use
+    // short ones.
     /** Kafka does not start with short times unless other configs allow them. Our own brokers need no such configs. */
     private static void fitLimits(Map<String, String> configs) {
         ToLongFunction<String> number =

@@ -29,6 +29,7 @@ final class ServerSecurity {
     private final List<Acl> acls;
     private final boolean hasAuthorizer;
 
+    // Reference kafka#what-real-brokers-cannot-do: ACLs work only if the cluster uses KRaft and the clients log in.
     /** @throws IllegalArgumentException if an ACL is malformed, or if these brokers cannot check rights */
     ServerSecurity(ClusterPlan plan, BrokerConfigs brokers) {
         access = plan.access();

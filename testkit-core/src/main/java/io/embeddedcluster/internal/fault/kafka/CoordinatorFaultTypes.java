@@ -47,6 +47,8 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                 .toList();
     }
 
+    // Reference kafka#faults-by-name: `SHARE_FETCH`, `SHARE_ACKNOWLEDGE` | `end-locks` | a member of a share group
+    // loses the locks of its records, so the broker delivers these records again
     /** An acknowledgement can also travel with the next fetch, which is no moment before its answer. */
     private Stream<FaultType> ofLocks() {
         String story = "the locks of the member ended before its acknowledgement";
@@ -64,6 +66,15 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
         context.reportTarget(!ids.stream().filter(action).toList().isEmpty());
     }
 
+    // Reference kafka#faults-by-name: an offset commit | `expel-member` | the coordinator removes the consumer from its
+    // group, as if the consumer had timed out
+    // Reference kafka#faults-by-name: the end of a transaction, or an offset commit in a transaction |
+    // `time-out-transaction` | the coordinator aborts the transaction, as if it had timed out
+    // Reference kafka#faults-by-name: `FETCH`, or an effect that the application reports | `add-member`,
+    // `expel-members` | the consumer group rebalances while your consumer works on records. With `add-member`, another
+    // member joins the group for a while. With `expel-members`, the coordinator removes all members from the group. The
+    // testkit delays the fetch or the effect by up to 6 s, until your consumer has learned of the change from a
+    // heartbeat
     private Stream<FaultType> ofCoordinators() {
         return Stream.of(
                 FaultType.before("expel-member", 2, "the coordinator expelled the member", COMMITS)
@@ -122,6 +133,10 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                 id -> sender.isEmpty() ? group(id).tryToExpelAll() : group(id).tryToExpel(sender));
     }
 
+    // Reference kafka#faults-by-name: a write to another system, or an HTTP call | `expel-members` | the coordinator
+    // removes all members from the group while your Kafka consumer makes this request. The testkit delays the request
+    // until the other members have joined again, have taken over the partitions, and have worked for 250 ms. So a write
+    // of the former owner arrives after the writes of the new owner. The group needs at least two members
     /** The consumer that waits for another system cannot join again, so the other members take its partitions. */
     private void replaceCaller(FaultContext context) {
         List<GroupState> groups = engine.groups().groups().stream()

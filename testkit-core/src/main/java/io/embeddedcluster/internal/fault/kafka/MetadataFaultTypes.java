@@ -41,6 +41,9 @@ record MetadataFaultTypes(KafkaNodes nodes, Faults faults) {
         return nodes.brokers().size() > 1 ? List.of(ofNewTopic, ofOldLeader) : List.of(ofNewTopic);
     }
 
+    // Reference kafka#faults-by-name: `CREATE_TOPICS` | `stale-metadata` | the topic is created, but for 0.5 s the
+    // brokers answer that it does not exist. Only the client that has created the topic gets this answer. Clients with
+    // another client id see the topic
     /** Only the creator meets the lag. The test's own {@code Admin} must find the topic, or the test would blame a correct application. */
     private void hideNewTopic(FaultContext context) {
         Fault lag = ((KafkaNodeFaults) faults.onEveryBroker())
@@ -48,6 +51,8 @@ record MetadataFaultTypes(KafkaNodes nodes, Faults faults) {
         context.keep(List.of(lag.mayNotFire()), LAG);
     }
 
+    // Reference kafka#faults-by-name: `PRODUCE` | `stale-metadata` | the leader of the partition shuts down. For 0.5 s,
+    // the other brokers still name it as the leader. The fault needs several brokers
     private void nameOldLeader(FaultContext context) {
         Fault lag = faults.onEveryBroker().staleMetadata().mayNotFire();
         try (lag) {

@@ -30,6 +30,8 @@ record ProduceFaultTypes(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
 
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
+    // Reference kafka#faults-by-name: `PRODUCE` | `refuse-records` | the broker answers with an error that the producer
+    // does not retry
     static FaultType refusal() {
         return FaultType.before(
                         "refuse-records", 2, "{node} answered with an error that the producer does not retry", PRODUCE)
@@ -84,6 +86,9 @@ record ProduceFaultTypes(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
         return engine.topics().metadata().orElse(ClusterMetadata.EMPTY);
     }
 
+    // Reference kafka#faults-by-name: `PRODUCE`, `SHARE_ACKNOWLEDGE` | `lose-leader` | the leader of the partition
+    // dies. At `PRODUCE`, it dies before its followers have copied the records. At `SHARE_ACKNOWLEDGE`, the new leader
+    // does not know which member of the share group had locked the records. The fault needs several brokers
     private void loseLeader(FaultContext context) {
         ClusterNode leader = context.node();
         Fault split = faults.split(Set.of(leader), Set.copyOf(others(context)));
@@ -105,6 +110,10 @@ record ProduceFaultTypes(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
                         .noneMatch(partition -> partition.leader().equals(OptionalInt.of(leader.id()))));
     }
 
+    // Reference kafka#faults-by-name: `PRODUCE` | `lose-last-replica` | all other brokers go down, so the leader
+    // handles the request alone. Then the leader goes down too. If `min.insync.replicas` has let it acknowledge the
+    // records alone, and each partition has several replicas, it goes down by a power loss, which loses unflushed data.
+    // The fault needs several brokers
     /**
      * The leader loses its power only if each partition has other replicas, and if the topic of the request lets the leader alone acknowledge records. The
      * replicas that left a larger minimum ISR are eligible leader replicas.

@@ -21,6 +21,11 @@ record RecordFaultTypes(KafkaEngine engine) {
     /** Retention deletes the records in this time, before the consumer asks again. */
     private static final Duration UNTIL_RESET = Duration.ofSeconds(1);
 
+    // Reference kafka#faults-by-name: `FETCH` | `lose-data`, only if you [ask for it with
+    // `also`](../explore.md#choose-the-faults) | the answer is lost, and retention deletes records before your consumer
+    // has read them: in each fetched topic, all records up to and including the first unread record. The test is
+    // expected to miss these records. So the testkit reports a bug only if the consumer never recovers from
+    // `OFFSET_OUT_OF_RANGE`
     List<FaultType> all() {
         return List.of(
                 FaultType.after(
@@ -47,10 +52,16 @@ record RecordFaultTypes(KafkaEngine engine) {
                         .does(context -> change(context, records -> appendUnreadable(context, records))));
     }
 
+    // Reference kafka#what-real-brokers-cannot-do: The faults `lose-data` and `unreadable-record` need the testkit's
+    // own brokers.
     private void change(FaultContext context, Predicate<RecordFaults> change) {
         context.reportTarget(engine.recordFaults().filter(change).isPresent());
     }
 
+    // Reference kafka#faults-by-name: a `PRODUCE` of the test, to a topic that the application reads |
+    // `unreadable-record`, only if you [ask for it with `also`](../explore.md#choose-the-faults) | the testkit first
+    // writes a record that no deserializer can read into the same partition. It reports a bug only if this record harms
+    // the good records: the consumer never commits them, or their work is missing
     /** A consumer can spend all its retries on each such record, so each topic of the request gets only one. */
     private boolean appendUnreadable(FaultContext context, RecordFaults records) {
         return context.request().named("topic").stream()

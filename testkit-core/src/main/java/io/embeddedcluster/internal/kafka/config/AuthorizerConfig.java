@@ -9,9 +9,13 @@ public final class AuthorizerConfig {
     /** The config that makes a broker check the rights of clients. */
     public static final String CLASS_NAME = "authorizer.class.name";
 
+    // Reference kafka#configs: Our brokers load no plugin classes. So the only authorizer is `StandardAuthorizer`, and
+    // it applies to all brokers or to none.
     /** The only authorizer. */
     public static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
+    // Reference kafka#security-and-quotas: DescribeConfigs shows the values of `super.users` and
+    // `allow.everyone.if.no.acl.found`.
     /** The config with the principals that may do everything. */
     public static final String SUPER_USERS = "super.users";
 
@@ -28,6 +32,8 @@ public final class AuthorizerConfig {
                 .toList();
     }
 
+    // Reference kafka#refused-security-configs: `super.users` or `allow.everyone.if.no.acl.found` without an authorizer
+    // Reference kafka#refused-security-configs: a super user without `User:`, or commas between super users
     /**
      * Checks the configs of a broker.
      *

@@ -49,9 +49,14 @@ public final class BrokerConfig implements ConfigReader {
     @Limit("Kafka")
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
+    // Reference kafka#time: a silent broker loses its session | after 9 s (KRaft) or 18 s (ZooKeeper) | after some
+    // hundred milliseconds. The time does not run while the whole JVM is paused, as at a breakpoint |
+    // `zookeeper.session.timeout.ms`, `broker.session.timeout.ms`
     /** The session timeout of a broker, in milliseconds. After this time without a sign of life, the ensemble declares the broker dead. */
     public static final String ZOOKEEPER_SESSION_TIMEOUT = "zookeeper.session.timeout.ms";
 
+    // Reference kafka#security-and-quotas: `ssl.client.auth` also applies to SASL_SSL, without the prefix of a
+    // listener.
     /** Whether a broker asks its clients for TLS certificates. */
     public static final String CLIENT_AUTH = "ssl.client.auth";
 
@@ -313,6 +318,8 @@ public final class BrokerConfig implements ConfigReader {
         return explicit("replica.selector.class").isPresent();
     }
 
+    // Reference kafka#what-older-releases-do-not-change: From 3.7 to 3.9, `group.coordinator.rebalance.protocols` can
+    // enable the protocol `consumer`, which Kafka allows only with KRaft.
     /**
      * {@return whether the group coordinator serves a protocol of groups} Before 4.0, a broker serves only the protocols that the user has
      * listed.

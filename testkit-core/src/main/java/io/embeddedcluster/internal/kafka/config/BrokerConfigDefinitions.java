@@ -20,6 +20,8 @@ final class BrokerConfigDefinitions {
 
     private static final String MAX_LONG = Long.toString(Long.MAX_VALUE);
 
+    // Reference kafka#reassignments: `follower.replication.throttled.rate`, `leader.replication.throttled.rate` | a
+    // broker, or all brokers | bytes per second. You can change the rate during the move
     /** The configs that only an administrator can set. A broker shows them only while they are set. */
     static final List<String> ONLY_DYNAMIC = List.of(
             "follower.replication.throttled.rate",
@@ -28,6 +30,8 @@ final class BrokerConfigDefinitions {
 
     static final SortedMap<String, ConfigDefinition> BY_NAME = definitions();
 
+    // Reference kafka#configs: While our broker runs, you can change only the defaults for topics, the throttled rates,
+    // `log.cleaner.backoff.ms`, `producer.id.expiration.ms` and `transaction.partition.verification.enable`.
     /** The configs that can be changed dynamically, in addition to the defaults of topic configs. */
     static final Set<String> CHANGEABLE =
             Set.of("log.cleaner.backoff.ms", "producer.id.expiration.ms", "transaction.partition.verification.enable");
@@ -55,6 +59,8 @@ final class BrokerConfigDefinitions {
         all.add("connection.failed.authentication.delay.ms", ConfigType.INT, "100", atLeast(0));
         all.add("connections.max.idle.ms", ConfigType.LONG, "600000", ConfigRule.NONE);
         // Kafka accepts one login a second on a connection, and a client logs in again after 85 % of this time.
+        // Reference kafka#refused-security-configs: `connections.max.reauth.ms` between 1 and 1,199, with which the
+        // second renewal of a login would fail
         all.add("connections.max.reauth.ms", ConfigType.LONG, "0", betweenOr(1200, Integer.MAX_VALUE, 0));
         all.add("controlled.shutdown.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("controller.quota.window.num", ConfigType.INT, "11", atLeast(1));

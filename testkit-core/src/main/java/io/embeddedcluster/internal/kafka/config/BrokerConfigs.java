@@ -29,6 +29,8 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
 
     private static final Pattern OF_ONE = Pattern.compile("broker-([0-9]{1,3})\\.(.+)");
 
+    // Reference kafka#logs-and-memory: With fewer than three brokers, internal topics such as `__consumer_offsets` get
+    // one replica on each broker, unless you set their replication factor.
     /** The configs for the numbers of replicas of the coordinators' topics. */
     private static final List<String> OF_COORDINATORS = List.of(
             "offsets.topic.replication.factor",
@@ -73,6 +75,8 @@ public record BrokerConfigs(SortedMap<Integer, BrokerConfig> byId, BrokerConfig 
                             "broker-" + ids.get(0) + " to broker-" + ids.get(ids.size() - 1)
                                     + " before a config's name");
                 }
+                // Reference kafka#refused-security-configs: `ssl.client.auth` or `ssl.principal.mapping.rules` that are
+                // set for only one broker
                 if (ofOne.group(2).startsWith("ssl.")) {
                     throw refusal(key, value, "the same value for all brokers");
                 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 
+// Reference kafka#configs: The documentation texts that DescribeConfigs returns differ from Kafka's texts.
 /** The description of each config, in a sentence or two. Read from a file when an administrator first asks for it. */
 public final class ConfigDocumentation {
 

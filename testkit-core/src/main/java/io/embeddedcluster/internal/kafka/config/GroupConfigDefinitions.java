@@ -21,6 +21,8 @@ final class GroupConfigDefinitions {
 
     private GroupConfigDefinitions() {}
 
+    // Reference kafka#configs: Our brokers refuse a group's `consumer.assignment.interval.ms`, and the internal configs
+    // of groups.
     private static SortedMap<String, ConfigDefinition> definitions() {
         ConfigDefinitions all = new ConfigDefinitions();
         all.add(GroupConfig.HEARTBEAT_INTERVAL, ConfigType.INT, null, atLeast(1));

@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+// Reference kafka#what-older-releases-do-not-change: Broker configs, error messages and the group coordinator are those
+// of 4.4. A leader epoch does not rise when the ISR shrinks.
 /**
  * A release of Kafka, as clients see it: the APIs that its brokers offer, the highest version of each API, the features, and the
  * rules that have changed since.
@@ -188,6 +190,8 @@ public final class KafkaRelease {
         return isSince("4.0");
     }
 
+    // Reference kafka#clients: librdkafka before 2.6.1 can use SCRAM only with `kafkaVersion = "3.9"` or an older
+    // release.
     /**
      * {@return whether the brokers accept a SCRAM login in which the client repeats its own nonce} Clients based on librdkafka did so before
      * its version 2.6.1.
@@ -203,6 +207,9 @@ public final class KafkaRelease {
         return isSince("3.7");
     }
 
+    // Reference kafka#what-older-releases-do-not-change: With `kafkaVersion` 4.2 or 4.3, streams groups accept static
+    // members, which Kafka does only from 4.4 on. As in Kafka 4.2 and 4.3, a member must give up a task before the task
+    // changes its role, as from standby to active.
     /** {@return whether a standby task of a streams group becomes active, or the reverse, without being revoked first} */
     public boolean changesTaskRolesInPlace() {
         return isSince("4.4");
@@ -231,11 +238,30 @@ public final class KafkaRelease {
         return isSince("4.1") ? 1 : 0;
     }
 
+    // Reference kafka#streams-groups: The brokers support this protocol, unless you set `kafkaVersion` to a release
+    // before 4.2.
     /** {@return the highest level of the feature {@code streams.version}} */
     public int highestStreamsVersion() {
         return isSince("4.2") ? 1 : 0;
     }
 
+    // Reference kafka#older-releases-of-kafka: each release | The brokers offer only the APIs, features, topic configs
+    // and configs of share and streams groups that the chosen release has. Up to 3.9, the APIs are those of a broker
+    // with ZooKeeper
+    // Reference kafka#older-releases-of-kafka: 4.3 | an ACL with a range of addresses matches no client
+    // Reference kafka#older-releases-of-kafka: 4.3 | if you add a partition to a topic, a share group starts it at
+    // `share.auto.offset.reset` instead of offset 0. By default, the group so skips the records that were written
+    // before its first fetch
+    // Reference kafka#older-releases-of-kafka: 4.0 | there are no eligible leader replicas; `segment.bytes` can be as
+    // low as 14
+    // Reference kafka#older-releases-of-kafka: 3.9 | a new partition gets no replica on a stopped broker, and the
+    // timestamp of a record may lie in the future
+    // Reference kafka#older-releases-of-kafka: 3.9 | SCRAM accepts a repeated nonce, and transactions use the old
+    // protocol (`transaction.version` 0)
+    // Reference kafka#older-releases-of-kafka: 3.6 | `acks=all` fails if `min.insync.replicas` exceeds the number of
+    // replicas. Consumers see new records even while the ISR is smaller than `min.insync.replicas`
+    // Reference kafka#older-releases-of-kafka: 3.5 | a leader accepts transactional records without asking the
+    // coordinator whether the partition was added to the transaction
     boolean isSince(String release) {
         return name.compareTo(release) >= 0;
     }

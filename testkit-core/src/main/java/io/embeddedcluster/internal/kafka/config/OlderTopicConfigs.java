@@ -24,6 +24,8 @@ final class OlderTopicConfigs {
 
     private static final String MAX_LONG = Long.toString(Long.MAX_VALUE);
 
+    // Reference kafka#what-older-releases-do-not-change: From 3.0 to 3.5, DescribeConfigs also shows the three topic
+    // configs of remote storage.
     /** The first release that has each config. */
     private static final Map<String, List<String>> ADDED = Map.of(
             "4.4",
@@ -38,6 +40,8 @@ final class OlderTopicConfigs {
             "3.6", List.of("message.timestamp.after.max.ms", "message.timestamp.before.max.ms"),
             "3.0", List.of("local.retention.bytes", "local.retention.ms", "remote.storage.enable"));
 
+    // Reference kafka#what-older-releases-do-not-change: Clients older than 2.1 cannot connect, and
+    // `message.format.version` must be 0.11.0 or newer.
     private static final Pattern PRESENT_FORMAT = Pattern.compile("(0\\.11\\.0|[1-3]\\.\\d)(\\.\\d+)*(-IV\\d)?");
 
     private OlderTopicConfigs() {}

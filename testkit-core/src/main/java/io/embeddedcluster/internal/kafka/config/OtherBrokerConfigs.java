@@ -102,6 +102,8 @@ public final class OtherBrokerConfigs {
         return BY_NAME.get(name) instanceof WithoutEffect entry ? Optional.of(entry.reason()) : Optional.empty();
     }
 
+    // Reference kafka#configs: DescribeConfigs leaves out the broker configs that have no effect, except for numbers
+    // and booleans that your test has set.
     /**
      * Returns the configs that a broker keeps. Of the list, these are only the numbers and switches without an effect. A text can be a secret,
      * or name a folder, class or listener, which must not reach a real broker of the testkit.

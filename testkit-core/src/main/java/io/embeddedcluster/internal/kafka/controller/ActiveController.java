@@ -24,6 +24,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
+// Reference kafka#metadata: If brokers differ in a config that the controller reads, such as
+// `auto.leader.rebalance.enable`, the value of the broker that is now the controller applies. In KRaft, only the value
+// on the controller nodes applies.
 /**
  * The work of the controller during one controller epoch. It compares each new image with the rules, and writes all differences with as few
  * requests as possible.

@@ -276,6 +276,8 @@ public final class TopicAdmin {
         return changes;
     }
 
+    // Reference kafka#metadata: A request to delete a topic returns before all brokers have deleted it. A leader may
+    // serve the topic a little longer, but cannot change its ISR.
     private void delete(String name, Uuid topicId, OpenRequest request, Consumer<ApiError> refuse) {
         OpenRequest.Part part = request.add(
                 image -> image.topic(topicId).isEmpty()

@@ -175,6 +175,8 @@ final class LogSegment {
         return parts.toArray(ByteBuffer[]::new);
     }
 
+    // Reference kafka#answers: a fetch whose last batch does not fit into the response | the response has the first
+    // bytes of this batch | the response lacks this batch
     /**
      * Finds whole batches, starting with the batch that contains the offset.
      *

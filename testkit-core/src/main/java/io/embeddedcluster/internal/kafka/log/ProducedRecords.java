@@ -54,6 +54,7 @@ public sealed interface ProducedRecords permits ProducedBatch, ProducedRecords.M
      */
     static ProducedRecords parse(@Nullable ByteBuffer records, short version) {
         if (records == null) {
+            // Reference kafka#answers: a produce request with null instead of records | no answer | INVALID_RECORD
             return malformed(ErrorCode.INVALID_RECORD, "request has no records");
         }
         try {

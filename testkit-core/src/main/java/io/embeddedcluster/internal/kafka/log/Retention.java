@@ -15,6 +15,8 @@ import java.util.List;
  */
 public record Retention(boolean isOn, long millis, long bytes) {
 
+    // Reference kafka#logs-and-memory: On our brokers, records without a timestamp never expire. Kafka deletes them by
+    // the age of their file.
     /**
      * Returns how many segments must be deleted.
      *

@@ -28,6 +28,8 @@ public record TopicCompression(@Nullable Compression fixed) {
         };
     }
 
+    // Reference kafka#logs-and-memory: Our brokers refuse a `compression.type` whose library is not on the class path
+    // of the test.
     /** @throws InvalidConfigException if the library of that compression is not on the class path */
     void requireLibrary() {
         if (fixed != null && !fixed.isAvailable()) {

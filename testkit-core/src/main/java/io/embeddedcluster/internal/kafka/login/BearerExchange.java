@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 
+// Reference kafka#security-and-quotas: OAUTHBEARER accepts only the cluster's tokens, for users that exist.
 /**
  * The mechanism OAUTHBEARER: the client sends an access token that the cluster has signed.
  *

@@ -20,6 +20,8 @@ record BearerMessage(String authorizationId, String accessToken) {
     private static final Pattern STRAY_EQUALS_SIGN = Pattern.compile("=(?!2C|3D)");
     private static final Pattern FIELD = Pattern.compile("\\p{Alpha}+=[\\p{Print}\\t\\r\\n]+");
     // RFC 6750, section 2.1
+    // Reference kafka#security-and-quotas: An OAUTHBEARER login with another scheme than `Bearer` gets
+    // SASL_AUTHENTICATION_FAILED. Kafka does not answer it.
     private static final Pattern BEARER = Pattern.compile("auth=(?i:bearer) +(?<token>[\\w.~+/-]+=*)");
 
     /** @throws LoginRefusedException if the text has another form */

@@ -26,6 +26,8 @@ public final class PrincipalRules {
 
     private final List<Rule> rules = new ArrayList<>();
 
+    // Reference kafka#refused-security-configs: `ssl.principal.mapping.rules` that are empty, are malformed, or refer
+    // to a missing group of their pattern
     /**
      * Reads the rules of a broker.
      *

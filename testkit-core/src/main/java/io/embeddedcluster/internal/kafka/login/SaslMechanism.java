@@ -29,6 +29,7 @@ public enum SaslMechanism {
         this.protocolName = protocolName;
     }
 
+    // Reference kafka#security-and-quotas: SaslHandshake lists the mechanisms in a fixed order.
     /** {@return the mechanisms that a broker with these configs offers} */
     public static List<SaslMechanism> enabled(BrokerConfig config) {
         List<String> names = config.listValue(ENABLED);

@@ -43,6 +43,8 @@ public final class QuotaAccounts {
         return new RequestMeter(this, user, clientId);
     }
 
+    // Reference kafka#security-and-quotas: The requests that a client has sent before it had a quota do not count
+    // toward this quota.
     /** Returns the account of a client; null if the client has no quota of this type. */
     @Nullable
     QuotaAccount find(QuotaType type, String user, String clientId) {

@@ -4,6 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+// Reference kafka#quotas: The brokers enforce `producer_byte_rate`, `consumer_byte_rate`, `request_percentage` and
+// `controller_mutation_rate`. You can set them for users and client ids, with Kafka's precedence.
 /** The resource that a quota limits. */
 public enum QuotaType {
     /** The bytes of Produce requests, per second and broker. */

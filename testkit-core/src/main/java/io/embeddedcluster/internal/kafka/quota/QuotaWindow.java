@@ -10,6 +10,9 @@ import io.embeddedcluster.internal.kafka.config.BrokerConfig;
  */
 record QuotaWindow(int sampleCount, long sampleMillis) {
 
+    // Reference kafka#quotas: The brokers allow a client to use the quota of ten seconds in one burst: with a quota of
+    // 1 MB/s, a client can send 10 MB at once. So a short test may never be throttled. To shorten the burst to one
+    // second, add `quota.window.num=2` and `controller.quota.window.num=1` to `brokerConfig`.
     static QuotaWindow of(QuotaType type, BrokerConfig config) {
         return type == QuotaType.CONTROLLER_MUTATION_RATE
                 ? new QuotaWindow(

@@ -10,9 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestMeter {
 
+    // Reference kafka#quotas: The quotas of clients throttle neither the methods of `Cluster` nor the replication.
     /** The meter of other brokers, and of all clients of a cluster without quotas. */
     public static final RequestMeter NONE = new RequestMeter(null, "", "");
 
+    // Reference kafka#security-and-quotas: For the quota `request_percentage`, our brokers count each request as 0.1
+    // ms. So one percent allows 100 requests a second, however fast your machine is.
     /**
      * Each request counts as 0.1 ms of one thread, which is 0.01 percent of a second. The real time of a handler would depend on the
      * machine and on the JIT compiler, and is zero in a simulation.
@@ -50,6 +53,7 @@ public final class RequestMeter {
         charge(account(QuotaType.PRODUCER_BYTE_RATE), bytes);
     }
 
+    // Reference kafka#quotas: A consumer never gets a batch that is larger than its quota allows in one burst.
     /** {@return the limit for the records in a Fetch response; a larger response would always be throttled} */
     public int maxFetchBytes() {
         QuotaAccount account = account(QuotaType.CONSUMER_BYTE_RATE);
@@ -67,6 +71,8 @@ public final class RequestMeter {
         return throttleMillis == 0;
     }
 
+    // Reference kafka#security-and-quotas: If a client adds partitions or creates a topic automatically, the quota
+    // `controller_mutation_rate` is enforced by the broker that receives the request, and not by the controller.
     /**
      * Returns whether the client may create or delete the partitions of one topic. Counts them only if it may.
      *

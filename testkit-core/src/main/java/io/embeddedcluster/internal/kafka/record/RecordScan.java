@@ -114,6 +114,7 @@ public final class RecordScan implements AutoCloseable {
         return valueBytes;
     }
 
+    // Reference kafka#answers: compressed records with wrong lengths | sometimes accepted | INVALID_RECORD
     /** {@return whether the fields of a compressed record were longer or shorter than its stated length, so that no client can read it} */
     public boolean isContradictory() {
         return isContradictory;

@@ -6,6 +6,8 @@ import io.embeddedcluster.internal.kafka.fetcher.FollowerThrottle;
 import io.embeddedcluster.internal.kafka.quota.ReplicationQuota;
 import java.util.function.Supplier;
 
+// Reference kafka#reassignments: `follower.replication.throttled.replicas`, `leader.replication.throttled.replicas` |
+// the topic | `*`, or replicas such as `0:3` for partition 0 on broker 3
 /**
  * Applies the two replication quotas of a broker to the replicas that the configs of their topics list.
  *
@@ -28,6 +30,9 @@ final class ReplicaThrottles {
         return hosted.settings().throttledLeaders().has(hosted.topicPartition().partition(), nodeId);
     }
 
+    // Reference kafka#reassignments: As in Kafka, a throttle slows only replicas that are not in sync, and only by
+    // pauses between their fetches. One fetch copies up to 1 MB of a partition, so a smaller partition is not slowed at
+    // all. Write more than 1 MB into the partition, or lower `replica.fetch.max.bytes`.
     /** {@return whether this leader must send a follower no records now} A follower in the ISR always gets its records. */
     boolean holdsBack(HostedReplica hosted, int follower) {
         return isThrottledLeader(hosted)

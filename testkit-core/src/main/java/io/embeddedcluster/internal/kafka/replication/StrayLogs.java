@@ -9,6 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+// Reference kafka#metadata: If a client deletes the znode of a topic, our brokers stop serving the topic at once, and
+// keep its logs. Kafka serves the topic until a restart.
 /**
  * The logs on a broker's disk whose partitions are not assigned to this broker.
  *

@@ -27,6 +27,9 @@ record AcknowledgementCheck(InFlightRecords records, String memberId, boolean is
         return ApiError.NONE;
     }
 
+    // Reference kafka#answers: a share consumer acknowledges a range of offsets that begins below the group's start
+    // offset and ends beyond it, while no record is in flight | UNKNOWN_SERVER_ERROR for the whole request |
+    // INVALID_RECORD_STATE
     private ApiError check(Acknowledgement range, long first) {
         if (records.overlapping(records.startOffset(), first).isEmpty()) {
             return wrongState("Batch record not found. The request batch offsets are not found in the cache.");

@@ -135,6 +135,8 @@ public final class SharePartition {
         return config.intValue("share.partition.max.record.locks") - (records.endOffset() - records.startOffset());
     }
 
+    // Reference kafka#answers: a ShareFetch releases some records and fetches more, while newer records are available |
+    // the response has the newer records, and in rare cases the released records | the response has the newer records
     /** Acquires the first available records for a member. */
     public Delivery acquire(Demand demand) {
         if (demand.maxRecords() <= 0 || !canAcquire()) {

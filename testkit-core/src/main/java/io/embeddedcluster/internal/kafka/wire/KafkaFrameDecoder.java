@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaFrameDecoder {
 
+    // Reference kafka#logs-and-memory: If a request is larger than a quarter of the heap, our broker closes the
+    // connection.
     /** The default maximum length of a frame, in bytes: Kafka's {@code socket.request.max.bytes}. */
     public static final int DEFAULT_MAX_FRAME_BYTES = 100 << 20;
 

@@ -71,6 +71,9 @@ public final class BrokerRegistrar implements ZnodeStore.Listener, MetadataListe
         return isRegistered;
     }
 
+    // Reference kafka#times-without-a-config: a broker shuts down, and no other broker can take over its partitions |
+    // the broker asks the controller for a handover three times, every 5 s | the broker asks once, and waits at most 5
+    // s
     /**
      * Asks the controller to move all leaderships to other brokers, and to remove this broker from each ISR that has another member.
      *

@@ -33,6 +33,8 @@ public final class ZnodeJson {
     private static final String ADDING = "adding_replicas";
     private static final String REMOVING = "removing_replicas";
     private static final String INTACT_SINCE = "intact_since";
+    // Reference kafka#metadata: The znode with the state of a partition has extra fields for the eligible leader
+    // replicas (KIP-966). Kafka 3.9 ignores these fields.
     private static final String ELR = "eligible_leader_replicas";
     private static final String ELR_BELOW = "elr_min_insync_replicas";
     private static final String LAST_KNOWN_ELR = "last_known_elr";

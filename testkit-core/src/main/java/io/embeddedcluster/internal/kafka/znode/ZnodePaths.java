@@ -29,6 +29,9 @@ public final class ZnodePaths {
     public static final String CONFIG_GROUPS = "/config/groups";
     /** The subscriptions to client metrics. Kafka 3.9 has them only in KRaft mode. */
     public static final String CONFIG_CLIENT_METRICS = "/config/client-metrics";
+    // Reference kafka#metadata: The znodes `/config/acls`, `/config/scram` and `/config/quotas` hold the ACLs,
+    // credentials and quotas, so [their size is limited](limits.md#kafka). Our brokers ignore `/config/users` and
+    // `/config/clients`.
     /** The quotas of all clients. Only our brokers have this znode. */
     public static final String CONFIG_QUOTAS = "/config/quotas";
     /** All ACLs. Only our brokers have this znode. */
@@ -75,6 +78,7 @@ public final class ZnodePaths {
     private static final List<String> WITH_CHILDREN = List.of(
             BROKER_IDS, TOPICS, CONFIG_TOPICS, CONFIG_BROKERS, CONFIG_GROUPS, CONFIG_CLIENT_METRICS, DELETE_TOPICS);
 
+    // Reference kafka#metadata: Our cluster marks an unregistered broker with the znode `/brokers/unregistered-N`.
     /** Begins the path of the mark of a broker that an administrator has unregistered. */
     static final String UNREGISTERED = "/brokers/unregistered-";
 

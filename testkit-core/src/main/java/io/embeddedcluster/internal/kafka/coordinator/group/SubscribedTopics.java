@@ -10,6 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+// Reference kafka#times-without-a-config: a consumer with a `SubscriptionPattern` notices a new topic | after 5 to 20 s
+// | at the next heartbeat
 /**
  * The existing topics that the members of a group subscribe to.
  *

@@ -5,6 +5,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#times-without-a-config: a consumer with a `SubscriptionPattern` notices changed ACLs | when topics
+// change, or after minutes. Kafka applies the ACLs of one arbitrary member to the whole group | at the next heartbeat.
+// Our broker applies each member's own ACLs
 /**
  * The topics that each member of a group may describe. The regular expression of a member finds only these topics.
  *

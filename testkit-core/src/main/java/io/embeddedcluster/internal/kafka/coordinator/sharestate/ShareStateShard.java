@@ -196,6 +196,8 @@ public final class ShareStateShard implements CoordinatorShard {
                 result == ErrorCode.NONE ? new StateAnswer(ApiError.NONE, state) : StateAnswer.of(result)));
     }
 
+    // Reference kafka#logs-and-memory: Our share coordinator cleans up `__share_group_state` by writing a snapshot of
+    // the state of each partition, and then deleting all earlier records.
     private void prune() {
         context.replaceLog(() -> List.copyOf(stored.entrySet()).stream()
                 .allMatch(entry ->

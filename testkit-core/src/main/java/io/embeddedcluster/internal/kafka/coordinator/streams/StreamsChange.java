@@ -21,6 +21,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#streams-groups: The broker decides about standby replicas and session timeouts. So your application's
+// `num.standby.replicas`, `session.timeout.ms` and `heartbeat.interval.ms` are ignored. Instead, set [group
+// configs](kafka-catalogue.md#configs-of-groups) such as `streams.num.standby.replicas`, with
+// `Admin.incrementalAlterConfigs`.
 /**
  * A change of a {@link StreamsGroup} that is not written yet: its records, and the group as it will be.
  *

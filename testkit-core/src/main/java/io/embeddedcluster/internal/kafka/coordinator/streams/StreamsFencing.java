@@ -18,6 +18,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#streams-groups: In Kafka Streams 4.4, the thread of an expelled member can die, also on a real Kafka.
+// Give your application an exception handler that returns `REPLACE_THREAD`.
 /** Refuses requests that do not fit the members or the topology of a {@link StreamsGroup}. The messages are those of Apache Kafka 4.4. */
 record StreamsFencing(String groupId, StreamsState state) {
     /**
@@ -64,6 +66,7 @@ record StreamsFencing(String groupId, StreamsState state) {
                 : Optional.empty();
     }
 
+    // Reference kafka#limitations-of-kafka-44: The brokers refuse a changed topology.
     /** A member with an older topology may join, and gets a status. */
     private Optional<ApiError> checkTopology(StreamsHeartbeat heartbeat) {
         StreamsGroupTopologyValue sent =

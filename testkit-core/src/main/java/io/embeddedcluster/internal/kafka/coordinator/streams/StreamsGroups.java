@@ -50,6 +50,7 @@ public record StreamsGroups(BrokerConfig config, Supplier<MetadataImage> image) 
                 : ErrorCode.UNSUPPORTED_VERSION;
     }
 
+    // Reference kafka#limitations-of-kafka-44: Only an empty group can change its protocol.
     /** Handles a heartbeat. The first member creates the group, in place of an empty classic group if there is one. */
     public void heartbeat(GroupShard shard, StreamsHeartbeat heartbeat) {
         String groupId = heartbeat.body().groupId();

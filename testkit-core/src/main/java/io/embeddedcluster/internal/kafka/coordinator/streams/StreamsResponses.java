@@ -54,6 +54,8 @@ final class StreamsResponses {
         shutdownAskedBy = null;
     }
 
+    // Reference kafka#limitations-of-kafka-44: If the response with new tasks is lost, the member does not start these
+    // tasks until its assignment changes again.
     /** Returns the response to a heartbeat that has changed the group in this way. */
     StreamsGroupHeartbeatResponse respond(
             StreamsHeartbeat heartbeat, StreamsState before, StreamsState now, GroupConfig config) {
@@ -84,6 +86,8 @@ final class StreamsResponses {
                         endpointEpoch == heartbeat.body().endpointInformationEpoch() ? null : endpoints(now));
     }
 
+    // Reference kafka#limitations-of-kafka-44: With `application.server` and a missing or badly partitioned source
+    // topic, a heartbeat fails with `UNKNOWN_SERVER_ERROR`.
     /** Observed: broker 4.4 fails if it must list endpoints while source topics are missing or badly partitioned. */
     static boolean fails(StreamsGroupHeartbeatResponse response, Layout layout) {
         List<EndpointToPartitions> endpoints = response.partitionsByUserEndpoint();

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#security-and-quotas: Our brokers answer INVALID_REQUEST if you set a quota for an IP address, or a
+// quota that is NaN or infinite.
 /**
  * Sets and removes the quotas of users and client ids. If one change of an entry is invalid, no change of this entry is made.
  *

@@ -31,6 +31,8 @@ public final class ControllerForwarding implements ControllerRoute {
     /** How long a broker waits for the controller to carry out a forwarded request. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
 
+    // Reference kafka#metadata: If a broker cannot reach the controller for 0.5 s to forward a request, it closes the
+    // client's connection. `Admin` then tries another broker.
     /** How long a registered controller may be out of reach before the client must try another broker. */
     private static final Duration REACH_LIMIT = Duration.ofMillis(500);
 

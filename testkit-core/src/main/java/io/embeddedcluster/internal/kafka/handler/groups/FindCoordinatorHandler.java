@@ -45,6 +45,8 @@ import java.util.function.Supplier;
  */
 public final class FindCoordinatorHandler extends RequestHandler<FindCoordinatorRequest, FindCoordinatorResponse> {
 
+    // Reference kafka#times-without-a-config: a client looks for a coordinator, whose internal topic does not exist yet
+    // | answers COORDINATOR_NOT_AVAILABLE | waits up to 100 ms for the topic before it answers
     /** How long a request waits until the internal topic is created or has a new leader. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 

@@ -9,6 +9,8 @@ import io.embeddedcluster.internal.kafka.wire.message.SaslHandshakeRequest;
 import io.embeddedcluster.internal.kafka.wire.message.SaslHandshakeResponse;
 import java.util.Optional;
 
+// Reference kafka#clients: Java clients before 3.9.1 cannot log in with SASL, because they call a method that current
+// Java versions no longer support.
 /**
  * Lets a client choose a SASL mechanism.
  *

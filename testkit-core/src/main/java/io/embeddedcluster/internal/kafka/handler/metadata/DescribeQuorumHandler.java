@@ -23,6 +23,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
+// Reference kafka#metadata: Our cluster has no KRaft quorum, so DescribeQuorum shows the ZooKeeper servers instead.
+// They appear as the voters 10001, 10002 and so on, without addresses, and with their zxids as offsets. The running
+// brokers are observers without a lag.
 /**
  * Describes the servers that store the metadata. In Kafka they are KRaft controllers with their own log. Here they are the ensemble: the
  * response has zxids as offsets, and the upper half of a zxid is the leader epoch. As in a cluster with separate controllers, the servers have other ids

@@ -11,6 +11,8 @@ import io.embeddedcluster.internal.kafka.wire.message.UnregisterBrokerResponse;
 import io.embeddedcluster.internal.kafka.znode.BrokerRemovals;
 import java.util.Optional;
 
+// Reference kafka#metadata: Our controller refuses UnregisterBroker for a running broker, with INVALID_REQUEST. Kafka
+// accepts the request, and the broker stays unregistered until it restarts.
 /**
  * Removes a stopped broker from the cluster, so that it is no longer listed as fenced and gets no new replicas.
  *

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
+// Reference kafka#logs-and-memory: Each broker reports one log directory of unknown size.
 /**
  * Lists the replicas in the broker's log directory with their sizes.
  *

@@ -122,6 +122,9 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         DelayedOperations.Wait wait =
                 delayed.tryOrWait(pending, pending::watchesAny, Duration.ofMillis(body.maxWaitMs()));
         request.onAbandoned(wait::cancel);
+        // Reference kafka#times-without-a-config: a request arrives on a connection on which a fetch is waiting | the
+        // request waits for the fetch, so a consumer's `close()` takes half a second | the broker answers the fetch at
+        // once
         request.onNextRequest(wait::expire);
     }
 
@@ -160,6 +163,8 @@ public final class FetchHandler extends RequestHandler<FetchRequest, FetchRespon
         MetadataImage known = image.get();
         Optional<TopicImage> topic = usesTopicIds ? known.topic(key.topicId()) : known.topic(key.topic());
         if (topic.isEmpty() && usesTopicIds && !context.hasKnown(key)) {
+            // Reference kafka#answers: a fetch whose topic id is zero | UNKNOWN_SERVER_ERROR for the whole request |
+            // UNKNOWN_TOPIC_ID
             pending.refuse(key, ErrorCode.UNKNOWN_TOPIC_ID);
         } else if (topic.isEmpty() || topic.get().partition(key.partition()).isEmpty()) {
             pending.refuse(key, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);

@@ -208,6 +208,8 @@ final class PendingProduce {
         answer.errorCode(error.code()).baseOffset(-1).logAppendTimeMs(-1);
     }
 
+    // Reference kafka#answers: a produce request that lists the same partition twice, and gets two different errors for
+    // it | only the entry with NOT_LEADER_OR_FOLLOWER names the current leader | both entries name the current leader
     /** KIP-951: with this, the producer need not ask for metadata. */
     private void setCurrentLeader(TopicPartition topicPartition, PartitionProduceResponse answer) {
         if (request.version() < 10 || answer.errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code()) {

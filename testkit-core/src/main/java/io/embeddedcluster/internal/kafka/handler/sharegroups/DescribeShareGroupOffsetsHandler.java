@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+// Reference kafka#times-without-a-config: DescribeShareGroupOffsets for a missing partition | answers after 15 s or
+// more | answers at once, without an offset
 /**
  * Reads the start offsets of share groups from the share coordinators.
  *

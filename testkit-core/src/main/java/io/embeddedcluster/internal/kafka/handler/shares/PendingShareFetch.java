@@ -83,6 +83,9 @@ final class PendingShareFetch implements DelayedOperation {
         }
     }
 
+    // Reference kafka#times-without-a-config: the leader changes while a ShareFetch waits | the ShareFetch keeps
+    // waiting, and gets nothing | the ShareFetch gets NOT_LEADER_OR_FOLLOWER. The error comes at once if the request
+    // has no other partition
     @Override
     public boolean tryComplete() {
         long readableBytes = 0;

@@ -92,6 +92,8 @@ record ShareRequest(
     ErrorCode check(SharePartitionKey key) {
         TopicImage topic = image().topic(key.topicId()).orElse(null);
         if (topic == null) {
+            // Reference kafka#answers: a ShareFetch with an unknown topic id while ACLs are on | UNKNOWN_SERVER_ERROR
+            // for the whole request | UNKNOWN_TOPIC_ID
             return ErrorCode.UNKNOWN_TOPIC_ID;
         }
         ErrorCode error = request.rights().check(Operation.READ, ResourceKind.TOPIC, topic.name());

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#limitations-of-kafka-44: The brokers refuse source topics that a pattern selects.
 /** Finds the mistakes of a heartbeat that need no knowledge of its group. Their order and the messages are those of Apache Kafka 4.4. */
 final class HeartbeatRules {
     private HeartbeatRules() {}

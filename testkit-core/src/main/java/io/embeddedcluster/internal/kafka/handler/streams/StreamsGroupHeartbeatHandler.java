@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+// Reference kafka#streams-groups: With ACLs, the application needs `READ` on its group, `DESCRIBE` on its topics, and
+// `CREATE` on its internal topics.
 /**
  * Handles heartbeats of the members of streams groups. The first heartbeat contains the topology, and the responses contain the tasks. The
  * handler creates missing internal topics, with the rights and the quota of the member.
@@ -106,6 +108,8 @@ public final class StreamsGroupHeartbeatHandler
         request.respond(response.status(statuses));
     }
 
+    // Reference kafka#answers: an internal topic of a streams group cannot be created | a later heartbeat says why |
+    // the first heartbeat says why, and a quota can throttle this heartbeat
     /** Starts to create the missing topics. Returns the end of the status, which says why this is impossible; empty if it is possible. */
     private String create(Layout layout, Request<?, ?> request) {
         List<String> forbidden = layout.missing().stream()

@@ -7,6 +7,7 @@ import io.embeddedcluster.internal.kafka.coordinator.streams.StreamsGroups;
 import io.embeddedcluster.internal.kafka.server.HandlerGroup;
 import io.embeddedcluster.internal.kafka.server.RequestDispatcher;
 
+// Reference kafka#answers: Our brokers lack API 93, which describes the topology of a streams group.
 /**
  * The handlers of requests about streams groups, with the parts of the broker that they need.
  *

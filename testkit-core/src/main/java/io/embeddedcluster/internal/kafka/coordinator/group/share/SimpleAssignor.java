@@ -14,6 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
+// Reference kafka#answers: the assignors `simple` and `sticky` must choose among equally suitable members | by hash
+// codes | by a fixed order, so that the same seed gives the same assignment
 /**
  * Kafka's assignor {@code simple}. With M members and P partitions, each partition gets M / P members, rounded up. So each member gets a
  * partition. Members keep their partitions as far as an even load allows.

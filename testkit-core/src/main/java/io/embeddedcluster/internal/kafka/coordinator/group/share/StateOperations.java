@@ -42,6 +42,9 @@ public final class StateOperations {
         this.broker = broker;
     }
 
+    // Reference kafka#answers: the coordinator has failed to initialize the state of a partition for a share group |
+    // tries again with the same state epoch, after 30 s without an answer | tries again at the next heartbeat, with a
+    // higher epoch that fences the first try
     /** Gives a state to each subscribed partition without a state. If this fails, the next heartbeat tries again. */
     void initializeMissing(Assignment subscribed) {
         KnownPartitions known = group.state().partitions();
@@ -127,6 +130,8 @@ public final class StateOperations {
         });
     }
 
+    // Reference kafka#answers: DeleteGroups for a share group, after an AlterShareGroupOffsets that named only
+    // partitions which do not exist | UNKNOWN_SERVER_ERROR | succeeds
     /** Deletes all states of an empty group. */
     void deleteAll(Consumer<ErrorCode> answer) {
         delete(

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+// Reference kafka#limitations-of-kafka-44: The brokers assign no warm-up tasks.
 /**
  * Kafka's assignor {@code sticky}. It gives each member about the same number of tasks, and leaves a task where its state is. A process
  * gets each task at most once, so there can be fewer standby tasks than the group asks for.
