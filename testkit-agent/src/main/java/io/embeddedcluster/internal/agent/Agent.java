@@ -67,6 +67,18 @@ public final class Agent {
         againstAgent = "";
     }
 
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: An exploration loads the agent into the JVM of your
+    // test if it cannot use [extra JVMs](exploration.md#slower-modes), or if it [repeats the run of a bug for its
+    // report](exploration.md#the-run-that-shows-a-bug).
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: An ordinary test loads the agent if it injects a
+    // fault that depends on the calling thread or method. This is [`stall-thread`](faults-by-name.md#long-faults) at a
+    // request, or any fault at [a place that names a method](faults-by-name.md#moments), such as `UPDATE jobs in
+    // Worker.book`.
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: The agent does not change the clock of this JVM,
+    // and stays loaded until the JVM ends.
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: When the testkit loads its agent, the JVM prints a
+    // warning, which the option `-XX:+EnableDynamicAgentLoading` turns off. The JVM can also print a warning about
+    // class data sharing.
     /** The JVM of a test calls this method before it repeats a test itself. There the agent serves only {@link #watchCalls} and {@link #guardConnections}. */
     public static void agentmain(String options, Instrumentation jvm) throws UnmodifiableClassException {
         isAttached = true;

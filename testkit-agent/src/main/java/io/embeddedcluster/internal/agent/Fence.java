@@ -76,6 +76,8 @@ public final class Fence {
         return seesConnects;
     }
 
+    // Reference exploration#connections-that-the-testkit-cannot-refuse: from native code other than Netty's, through a
+    // Unix socket, or over UDP | It neither refuses nor notices the connection
     /** @param type the internal name of a class */
     static boolean concerns(String type) {
         return isUsed

@@ -74,6 +74,9 @@ final class JdkFit {
         return new Place(type, method, List.of(hooks));
     }
 
+    // Reference operating-systems#newer-jdks-and-libraries: `the testkit's agent cannot read the classes of Java 29` |
+    // The agent reads classes only up to Java 28, so the exploration cannot use extra JVMs. It runs only if you set
+    // `embeddedcluster.explore.outside=*`, and then in the JVM of the test and in real time.
     /** {@return why the agent can rewrite no class; empty if it can} */
     String againstAgent() {
         try {
@@ -84,6 +87,8 @@ final class JdkFit {
         }
     }
 
+    // Reference operating-systems#newer-jdks-and-libraries: `the agent's hook in … does not fit Java 26` | The
+    // exploration cannot skip the time in which all threads wait. So its runs take their real time, and it is slower.
     /** {@return why the clock must not jump; empty if it may} */
     String againstJumps() {
         List<String> misfits = new ArrayList<>();

@@ -79,7 +79,16 @@ final class Standstill {
         return nowNanos + Math.max(remainingNanos, leastNanos);
     }
 
-    /** {@return whether nothing can happen in this JVM before the next deadline} */
+    // Reference exploration#the-clock-of-a-worker: The clock does not jump while a child process runs, such as your
+    // application [in a process of its own](../faults.md#kill-your-application), or a real broker. It does not jump
+    // either while the worker waits for an answer from another process, or while Testcontainers waits for a real
+    // container.
+    // Reference exploration#the-clock-of-a-worker: The clock does not jump while a thread waits in a way that the
+    // testkit cannot see, as in native code or an `AsynchronousChannelGroup`. The summary names this thread. Netty's
+    // native transports wait in this way, so a worker turns them off with `io.netty.transport.noNative`.
+    // Reference exploration#the-clock-of-a-worker: The clock does not jump while a thread waits to enter a
+    // `synchronized` block that another thread holds, if one of the two threads is a virtual thread.
+    /** {@return whether nothing can happen in this JVM before the next deadline} No thread may compute, and no data may be on its way between two sockets. */
     boolean lastsUntilDeadline() {
         if (busy != null || remainingNanos == Wait.ENDLESS || ChildProcesses.isAnyRunning()) {
             return false;

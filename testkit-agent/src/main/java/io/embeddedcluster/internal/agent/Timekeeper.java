@@ -58,6 +58,8 @@ final class Timekeeper {
         return isAllowed && defect.isEmpty() && !needsRealTime.getAsBoolean();
     }
 
+    // Reference exploration#the-clock-of-a-worker: While the clock skips idle time, the timers of your application can
+    // fire up to 100 ms late.
     void jumpAtLeast(LongSupplier nanos) {
         leastJumpNanos = nanos;
     }
@@ -71,6 +73,9 @@ final class Timekeeper {
         return defect.isEmpty() ? obstacle.getAndSet("") : defect;
     }
 
+    // Reference exploration#the-clock-of-a-worker: A [fault that lasts for minutes](faults-by-name.md#long-faults) is
+    // affordable only if the clock jumps. If something keeps the clock from jumping, the testkit ends such a run
+    // without a result.
     boolean isHeldUp() {
         return !mayJump() || waitsForOutside;
     }
@@ -102,6 +107,10 @@ final class Timekeeper {
         }
     }
 
+    // Reference exploration#the-clock-of-a-worker: The jumps of the clock can fail a correct application. Other
+    // processes, calls through reflection and native code still read the real clock. The clock can also jump while an
+    // answer over UDP is on its way, or while another process pauses in the middle of an answer. You can get a wrong
+    // bug report from this only if [the run that shows the bug](#the-run-that-shows-a-bug) must skip time too.
     /** {@return the real time until the next look} */
     private long look() {
         Standstill standstill = new Standstill();

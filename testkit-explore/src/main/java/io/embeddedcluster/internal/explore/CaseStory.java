@@ -69,6 +69,9 @@ final class CaseStory {
         return end;
     }
 
+    // Reference exploration#slower-modes: If a worker dies, runs out of memory or hangs, its present run has no result.
+    // The testkit starts a new worker for the remaining runs.
+    /** A run that has failed in a worker, outside of its test method, usually comes again in the JVM of the test, with the real clock. */
     private JudgedCase withoutRecord(Outcome first, boolean isSearchOver) {
         if (first.kind() == Outcome.Kind.LOST) {
             search.time().giveAllBack(begun.begin());

@@ -88,6 +88,9 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
         return watch.map(known -> known.methodsOf(call)).orElse(List.of());
     }
 
+    // Reference exploration#whose-call-it-is: A call of Kafka's `Admin` client gets faults only if a class of your
+    // application makes it. The reason is that libraries such as Kafka Streams use `Admin` too. If the JVM cannot load
+    // the testkit's Java agent, the testkit cannot see the caller, and all calls of `Admin` get faults.
     @Override
     public boolean isForeignAdministrator(String clientId) {
         return watch.filter(known -> known.isForeignAdministrator(clientId)).isPresent();
@@ -103,6 +106,14 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
         watch.ifPresent(known -> known.add(member.traffic().clientCalls()));
     }
 
+    // Reference exploration#whose-call-it-is: the classes of the application lie in the test sources | three kinds of
+    // calls: the messages that the test sends as input, the SQL statements that no Spring bean makes, and the calls of
+    // the consumers that read the application's output
+    // Reference exploration#whose-call-it-is: the JVM cannot load the testkit's [Java
+    // agent](operating-systems.md#the-agent-in-the-jvm-of-the-test), which reads the stack traces | the calls whose
+    // answer the thread of the test is waiting for, and the messages that are probably the test's input
+    // Reference exploration#whose-call-it-is: the test is an external command, such as `npm test` | only the messages
+    // that are probably the test's input
     @Override
     public synchronized Caller of(Occurrence call) {
         EdgeRequest request = call.request();
@@ -121,6 +132,12 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
         return caller;
     }
 
+    // Reference exploration#whose-call-it-is: If the stack trace has no class of your project, because a framework or a
+    // reactive stream makes the call, the call belongs to the application. The exception is a message that the test has
+    // probably sent as its input.
+    // Reference exploration#whose-call-it-is: In a build with several modules, a module can be a part of the
+    // application or a helper of the tests. The testkit decides this from [the layout of your build and the scopes of
+    // its dependencies](faults-by-name.md#modules).
     private Caller decide(Occurrence call, Optional<Caller> noted) {
         return switch (call.role()) {
             case SENDS -> ofSend(call, noted);
@@ -154,6 +171,10 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
                                 && call.member().engine().isAutomatic()));
     }
 
+    // Reference exploration#whose-call-it-is: If the stack trace does not show whether the test or the application has
+    // sent a message, the testkit must guess. It takes the message for input of the test if the sending thread never
+    // consumes messages, and if one of three signs is present: the testkit has injected the sending client into the
+    // test, the test has used this client before, or no consumer has received a message yet.
     private Caller ofSend(Occurrence send, Optional<Caller> noted) {
         sendingApis.add(send.request().api());
         Caller caller = doesTestWork

@@ -18,6 +18,12 @@ public final class JvmSettings {
 
     private JvmSettings() {}
 
+    // Reference settings#settings: You can give a setting in three ways. A system property has the highest priority,
+    // then an environment variable such as `EMBEDDEDCLUSTER_ENGINE`, and then a line of `junit-platform.properties`.
+    // The testkit ignores an empty environment variable.
+    // Reference settings#settings: If you start a cluster with a builder, such as `Cluster.builder()`, most settings do
+    // not apply. Such a cluster reads only `embeddedcluster.history` and the settings that choose real servers. It does
+    // not read `junit-platform.properties`.
     /**
      * Returns the value of a setting, without spaces around it. An empty environment variable counts as not set.
      *

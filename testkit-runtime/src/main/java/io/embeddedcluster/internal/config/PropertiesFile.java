@@ -32,6 +32,9 @@ public final class PropertiesFile {
 
     private PropertiesFile() {}
 
+    // Reference settings#settings: The testkit reads properties files in UTF-8, in Latin-1, or in UTF-16 with a byte
+    // order mark. If `junit-platform.properties` begins with a byte order mark, JUnit itself misses the first line of
+    // the file, and the testkit warns you of this.
     /**
      * Returns the values by their keys.
      *
@@ -74,6 +77,8 @@ public final class PropertiesFile {
         return values;
     }
 
+    // Reference settings#settings: In a properties file, write a Windows path as `C:/kafka`. The testkit refuses
+    // `C:\kafka`.
     private static boolean hasStrayBackslash(String line, Predicate<String> isUsed) {
         Matcher path = WINDOWS_PATH.matcher(line);
         return !COMMENT.matcher(line).matches()

@@ -31,32 +31,92 @@ public final class SettingNames {
 
     /** The settings of all modules. One build can pass a setting to tests that lack its module. */
     public static final List<String> ALL = List.of(
+            // Reference settings#settings: `embeddedcluster.bootstrap.servers`, `embeddedcluster.client.properties` |
+            // the address, or a file with client properties, if the tests run on a [Kafka cluster that is already
+            // running](kafka.md#the-engine-existing)
             "embeddedcluster.bootstrap.servers",
+            // Reference settings#settings: `embeddedcluster.brokers`, `embeddedcluster.quorum` | the number of Kafka
+            // brokers, and the number of ZooKeeper servers
             "embeddedcluster.brokers",
             "embeddedcluster.client.properties",
+            // Reference settings#settings: `embeddedcluster.dropIn` | whether [`testkit-drop-in`](../drop-in.md)
+            // replaces containers and `@EmbeddedKafka` by the testkit's servers. `false` turns this off. `explore`
+            // turns it on only in a build with `embeddedcluster.explore=true`
             "embeddedcluster.dropIn",
+            // Reference settings#settings: `embeddedcluster.dropIn.docker` | images that always run in Docker, such as
+            // `redis,confluentinc/cp-kafka:7.6.1`
             "embeddedcluster.dropIn.docker",
+            // Reference settings#settings: `embeddedcluster.dropIn.ignore` | [the parts of a container's
+            // configuration](drop-in.md#what-you-can-ignore), such as an environment variable, that the testkit may
+            // ignore when it replaces the container by its own server
             "embeddedcluster.dropIn.ignore",
+            // Reference settings#settings: `embeddedcluster.dropIn.links` | whether the testkit puts a proxy in front
+            // of [brokers that run in Docker](drop-in.md#links-to-brokers-in-docker), so that it can inject faults. By
+            // default, it does so only with `embeddedcluster.explore=true`
             "embeddedcluster.dropIn.links",
+            // Reference settings#settings: `embeddedcluster.engine`, `embeddedredis.engine`, `embeddedrabbit.engine` |
+            // runs the tests on real servers instead of the testkit's servers. See the values for
+            // [Kafka](kafka.md#engines), [Redis](redis.md#real-servers) and [RabbitMQ](rabbitmq.md#real-nodes)
             "embeddedcluster.engine",
+            // Reference settings#settings: `embeddedcluster.explore` | `true` [explores each ordinary
+            // test](../explore.md)
             "embeddedcluster.explore",
+            // Reference settings#settings: `embeddedcluster.explore.also` | the optional faults that each exploration
+            // adds to [the attribute `also` of `@ExploreTest`](../explore.md#choose-the-faults). Put commas between
+            // several names
             "embeddedcluster.explore.also",
+            // Reference settings#settings: `embeddedcluster.explore.minutes` | [one time limit for all explorations of
+            // a test JVM](../ci.md#explore-each-night). By default, there is no such limit
             "embeddedcluster.explore.minutes",
+            // Reference settings#settings: `embeddedcluster.explore.context` | `fresh` gives each run of an exploration
+            // a new Spring context. By default, the runs [reuse the context](spring.md#reuse-of-a-context), which is
+            // faster
             "embeddedcluster.explore.context",
+            // Reference settings#settings: `embeddedcluster.explore.except` | the faults that each exploration leaves
+            // out, in addition to [the attribute `except` of `@ExploreTest`](../explore.md#choose-the-faults). Put
+            // commas between several names
             "embeddedcluster.explore.except",
+            // Reference settings#settings: `embeddedcluster.explore.fail` | [the results that fail the
+            // build](#what-fails-the-build)
             "embeddedcluster.explore.fail",
+            // Reference settings#settings: `embeddedcluster.explore.outside` | [the servers outside the test that an
+            // exploration may reach](exploration.md#your-own-stores)
             "embeddedcluster.explore.outside",
+            // Reference settings#settings: `embeddedcluster.explore.seconds` | [how long each exploration tries
+            // faults](../explore.md#choose-the-faults). The exploration can last longer, because the testkit always
+            // finishes the repeats that confirm its first bug
             "embeddedcluster.explore.seconds",
+            // Reference settings#settings: `embeddedcluster.explore.shard` | [splits an exploration among several CI
+            // jobs](../ci.md#explore-each-night). With `2/8`, this job runs the second of eight parts
             "embeddedcluster.explore.shard",
+            // Reference settings#settings: `embeddedcluster.explore.time` | With `skipped`, the default, an exploration
+            // lets the clock jump forward while all threads wait. With `real`, it uses the real clock
             "embeddedcluster.explore.time",
+            // Reference settings#settings: `embeddedcluster.explore.workers` | the number of [extra
+            // JVMs](exploration.md#slower-modes) in which an exploration runs your test. With `0`, all runs take place
+            // in the JVM of the test
             "embeddedcluster.explore.workers",
+            // Reference settings#settings: `embeddedcluster.fault-at-start` | injects [a fault while the Spring context
+            // starts](faults-by-name.md#faults-by-name). Set it as a property of the Spring test
             "embeddedcluster.fault-at-start",
+            // Reference settings#settings: `embeddedcluster.history` | `true` lets all clusters record the requests of
+            // their clients in a [history](../checks.md#histories)
             "embeddedcluster.history",
+            // Reference settings#settings: `embeddedcluster.kafka.home`, `embeddedcluster.kafka.image` | the
+            // installation folder or the Docker image, if the tests run on a [real Kafka](kafka.md#engines)
             "embeddedcluster.kafka.home",
             "embeddedcluster.kafka.image",
             "embeddedcluster.quorum",
+            // Reference settings#settings: `embeddedcluster.seed`, `embeddedredis.seed`, `embeddedrabbit.seed`,
+            // `embeddedjms.seed`, `embeddedrocketmq.seed`, `embeddedzeromq.seed` | the seed for the random choices of a
+            // cluster. Pass the seed of a failed test to repeat these choices. `embeddedcluster.seed` applies to all
+            // systems. Each other setting overrides it for one system
             "embeddedcluster.seed",
+            // Reference settings#settings: `embeddedcluster.sql.links` | `false` keeps the testkit from [putting a
+            // proxy for faults in front of your databases](../databases.md#where-the-link-comes-from)
             "embeddedcluster.sql.links",
+            // Reference settings#settings: `embeddedjms.artemis.home`, `embeddedjms.classic.home` | the installation
+            // folder, if the tests must use [your own release of ActiveMQ](jms.md#clients-and-settings)
             "embeddedjms.artemis.home",
             "embeddedjms.classic.home",
             "embeddedjms.seed",
@@ -65,6 +125,8 @@ public final class SettingNames {
             "embeddedrabbit.server",
             "embeddedredis.engine",
             "embeddedredis.seed",
+            // Reference settings#settings: `embeddedredis.server`, `embeddedrabbit.server` | the server program to
+            // start, if the tests run on a real Redis or RabbitMQ
             "embeddedredis.server",
             "embeddedrocketmq.seed",
             "embeddedzeromq.seed");
@@ -75,6 +137,9 @@ public final class SettingNames {
 
     private SettingNames() {}
 
+    // Reference settings#misspelled-settings: differs from a setting in at most two letters | `embeddedcluster.explor`,
+    // `EMBEDEDREDIS_SEED` | It fails with an error as soon as a test starts a cluster, whether by an annotation, a
+    // builder or `testkit-drop-in`
     /**
      * Refuses the unmistakable typos, and warns of the other suspicious names.
      *
@@ -90,6 +155,9 @@ public final class SettingNames {
         warnOf(unknown);
     }
 
+    // Reference settings#misspelled-settings: begins with the prefix of one system, such as `embeddedredis.` |
+    // `embeddedredis.port` | It prints a warning. If the name is a property and not an environment variable, each test
+    // with the annotation of this system, here `@EmbeddedRedis`, also fails
     /**
      * As {@link #check()}, for a test that declares a system. It refuses each unknown property behind the prefix of this system.
      *
@@ -105,6 +173,8 @@ public final class SettingNames {
         check();
     }
 
+    // Reference settings#misspelled-settings: is misspelled, and comes through Surefire's `configurationParameters` |
+    // `embeddedcluster.explor` | It prints a warning, but fails no test
     /**
      * Warns of all suspicious names, for a caller that cannot fail a test.
      *
@@ -173,10 +243,16 @@ public final class SettingNames {
     /** A given name that is not among the known names of its kind. */
     private record Unknown(String name, Collection<String> known) {
 
+        // Reference settings#misspelled-settings: resembles a setting, but has a separator after `embedded` |
+        // `embedded.redis.servers` | It only prints a warning, because other libraries have such names. But if only the
+        // separators are wrong, as in `embedded.redis.server` for `embeddedredis.server`, a test that needs this
+        // setting fails
         boolean isTypo() {
             return isClose() && !firstWord(name).equalsIgnoreCase(FIRST_WORD);
         }
 
+        // Reference settings#misspelled-settings: resembles none of the settings | `embedded.kafka.enabled` | It says
+        // nothing
         boolean isSuspicious() {
             return isClose()
                     || SimilarNames.isClose(

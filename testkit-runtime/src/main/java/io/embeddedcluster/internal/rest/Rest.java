@@ -59,7 +59,10 @@ public final class Rest implements Activity {
         this.progress = progress;
     }
 
-    /** {@return the rest after which the usual clients of a world have connected again, and have repeated their work} */
+    // Reference exploration#the-hold: The testkit takes the work for finished after some seconds without a write, a
+    // delivery or a [reported effect](../checks.md#effects). Heartbeats and endless retries are not work. The
+    // application is then *at rest*.
+    /** {@return the rest after which the usual clients of a world have connected again, and have repeated their work} It is 6 s, or 11 s with RabbitMQ or JMS. */
     public static Duration usual(Moments moments) {
         return SHORT.plus(moments.reconnectPause());
     }

@@ -15,11 +15,17 @@ import java.util.stream.Stream;
 /**
  * The runs of one case. A find must come again, in turns with runs without faults.
  *
+ * <p>A find that comes each time needs three or four repeats, and a race needs up to {@link #MOST_TURNS}. After {@link #LEAST_TURNS} repeats, an
+ * unsteady failure is given up as soon as the time of the search, or the share of this suspect, is over.
+ *
  * @param bearsLostRequest as in {@link Judge#of}
  * @param repeats oldest first
  */
 public record Confirmation(Evidence first, boolean bearsLostRequest, List<Evidence> repeats) implements Serializable {
 
+    // Reference exploration#the-eight-rules: Before the testkit reports a bug, it repeats the test with and without the
+    // fault, until the odds of a coincidence are at most 1 in 1,000. If a failure appears only in some repeats, the
+    // time can be over before this. The run is then not judged.
     /** A test that fails at random gets a false find in fewer than this share of its suspicions. */
     private static final double MOST_CHANCE = 0.001;
 

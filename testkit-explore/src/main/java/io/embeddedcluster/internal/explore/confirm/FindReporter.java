@@ -35,6 +35,11 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
                 && !first.wasHeld()
                 && begun.way().canCauseFailure();
+        // Reference exploration#the-run-that-shows-a-bug: The last run usually uses the real clock and the JVM of the
+        // build's tests, which rules out that skipped time has caused the failure.
+        // Reference exploration#the-run-that-shows-a-bug: The last run skips idle time instead, in an extra JVM, in
+        // four situations: the run would take long in real time, the fault comes before the test method, the fault is
+        // `stall-thread`, or the test fails only if the testkit [extends its waits](#the-hold).
         boolean needsRealTime = (find.failsTest() || isQuickCheck)
                 && !waitsInVain()
                 && !find.isTooLong()
@@ -66,6 +71,15 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         return Optional.empty();
     }
 
+    // Reference exploration#the-run-that-shows-a-bug: The clock of another process, such as PostgreSQL or a real
+    // container, does not jump. So the test can time out just before this process delivers a result. If your test uses
+    // such a process and a result never arrives, the last run therefore uses the real clock, and waits for the whole
+    // timeout of your test.
+    // Reference exploration#the-run-that-shows-a-bug: With such a process, `atMost(Duration.ofSeconds(30))` delays the
+    // bug report by 30 s, which can double [the time to the first
+    // bug](../../verification/testkit-benchmarks/README.md#the-first-bug). To get the report sooner, shorten the
+    // timeout in your test. But leave your application enough time to recover from a fault, or the last run fails for a
+    // correct application too.
     /**
      * A long run in real time waits for the timeout of the test. It can refute the find only if the clock of another process has stayed behind. If the
      * testkit has held the test, this process must also do missing work.

@@ -30,6 +30,10 @@ public final class Incidents {
 
     /** {@return the end of a case after a run that has left no record} */
     public JudgedCase withoutRecord(Case planned, Outcome outcome) {
+        // Reference exploration#the-eight-rules: A fault can make the start of your application fail with an error. The
+        // testkit counts such a run as passed, because the application has reported the error, and production would
+        // start it again. If your test [starts the application through the
+        // testkit](../faults.md#kill-your-application), the exploration calls your start code again.
         if (outcome.hasStartFailed()) {
             return JudgedCase.of(Judgment.REPORTED_FAILURE, "");
         }

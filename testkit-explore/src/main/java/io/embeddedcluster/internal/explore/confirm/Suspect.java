@@ -81,6 +81,10 @@ public final class Suspect {
         return search.bugs().resultOf(report).map(this::end);
     }
 
+    // Reference exploration#the-answer-of-a-call: A caller that gets an error can try again. So before the testkit
+    // reports `HALF DONE`, it repeats the failed call after the recovery. For example, a method that stores many items
+    // may stop halfway, if a second call stores the rest without duplicates. For a message that has ended as a dead
+    // letter, the testkit makes no second attempt.
     /** A caller that gets an error can call again. So half of the work is no bug if this repeat completes it, as with an idempotent batch. */
     public Optional<JudgedCase> ifRepeatCompletesWork() {
         boolean isCompleted = report.evidence().hasHalfOfCall()
@@ -95,6 +99,12 @@ public final class Suspect {
                 .filter(_ -> isCompleted);
     }
 
+    // Reference exploration#a-test-that-fails-without-a-fault: the testkit stops and starts the Spring beans before the
+    // test | Make sure that each bean [can start again after a stop](spring.md#restarts). Or leave out the fault that
+    // restarts the beans, with `except = "restart-context"`
+    // Reference exploration#a-test-that-fails-without-a-fault: the testkit replaces the Spring context before the test
+    // | The test still uses beans of the old context. Reach the beans only through `@Autowired` fields, because the
+    // fault [`replace-context`](spring.md#a-new-context) puts the new beans into these fields
     /**
      * Production never starts a stopped bean again, and has no test that keeps the beans of a dead application. So these faults show a bug only if the test
      * passes after the same fault without work.
@@ -114,6 +124,9 @@ public final class Suspect {
         return isBorne ? Optional.empty() : Optional.of(endWithOtherCause(reason, condition));
     }
 
+    // Reference exploration#a-test-that-fails-without-a-fault: the last message of the test comes late | The test
+    // relies on the time of its sends, for example because the application groups its messages by time. Let the test
+    // expect a result that does not depend on this time
     /** A test can rely on the time of its sends, for example if the application groups its messages by time. */
     public Optional<JudgedCase> ifLateInputIsToBlame() {
         return planned.lateInput()
@@ -183,6 +196,8 @@ public final class Suspect {
         return begun.way().postponesConfirmation(search.time());
     }
 
+    // Reference exploration#a-test-that-fails-without-a-fault: the testkit injects no fault, and only lets time pass |
+    // Some data expires while the test waits for the recovery. Give your keys and messages a longer lifetime
     /** Holds the test as long without a fault. A key can expire meanwhile, and no fault is to blame for this. */
     public Optional<JudgedCase> ifTimeIsToBlame() {
         boolean bearsHold = !report.wasHeld()

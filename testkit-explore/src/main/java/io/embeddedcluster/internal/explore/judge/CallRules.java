@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Judges the calls of a failed test by their answers and their work, as the table of {@code docs/reference/exploration.md} says. */
+/** Judges the calls of a failed test by their answers and their work. */
 final class CallRules {
 
     private final FailedTest failed;
@@ -40,6 +40,19 @@ final class CallRules {
                 failed.ending() == Evidence.Ending.WAIT_RAN_OUT || failed.ending() == Evidence.Ending.FAILED_AT_REST;
     }
 
+    // Reference exploration#the-answer-of-a-call: the same answer as without faults | all of it | the answer is right,
+    // and the test goes on
+    // Reference exploration#the-answer-of-a-call: the same answer as without faults | only a part, or nothing | the bug
+    // `LOST`: the caller believes that the work is done
+    // Reference exploration#the-answer-of-a-call: an error: an exception, or the HTTP status 408, 429 or 5xx | all of
+    // it, or nothing | passed: after an error, the caller must expect both outcomes
+    // Reference exploration#the-answer-of-a-call: a refusal: `false`, `null`, an empty `Optional`, or a 4xx status
+    // other than 408 and 429 | all of it | the bug `WRONG`: the caller believes that nothing has happened
+    // Reference exploration#the-answer-of-a-call: a refusal such as `false`, or any other answer that differs from the
+    // run without faults | nothing | passed
+    // Reference exploration#the-answer-of-a-call: an error, a refusal, or any other answer that differs from the run
+    // without faults | only a part | the bug `HALF DONE`. There is no bug if a second attempt of the call completes the
+    // work
     static Conduct conduct(FailedTest failed, FailureRecord record, Optional<MadeCalls> made) {
         boolean seesData = Stream.concat(Stream.of(failed.run().state()), failed.askedStates().stream())
                 .allMatch(State::hasStores);
@@ -56,6 +69,8 @@ final class CallRules {
                 .orElse(Conduct.UNKNOWN);
     }
 
+    // Reference exploration#a-call-whose-work-is-missing: The called method has no parameters, so its next call can do
+    // the rest.
     /** A later call can say no because the work is missing, as a call that takes a message. */
     private Optional<Conduct> ofSilentLoss(DataOfCalls known) {
         List<MadeCall> unusual =
@@ -74,6 +89,8 @@ final class CallRules {
                 .map(Conduct::decidedBy);
     }
 
+    // Reference exploration#a-call-whose-work-is-missing: The missing data is a key that the application had tried to
+    // read before, without finding it. Such a key probably belongs to a cache, and a cache may drop a write.
     /** A cache writes a key that it has looked for in vain. It may drop this write, because the next call makes up for it. */
     private boolean mayFillCache(PartOfWork missing) {
         return missing.isAdded()
@@ -84,6 +101,9 @@ final class CallRules {
                                 && TestReads.isSame(step.target(), missing.place()));
     }
 
+    // Reference exploration#calls-that-the-testkit-cannot-judge: If your application works in the background, Spring or
+    // [the testkit](../faults.md#kill-your-application) must start it. Otherwise the testkit does not judge its calls,
+    // because the failed test may have closed the application before its work was done.
     /** The failed test may have closed an application that would still do the missing work. A job in the background needs a first part of it. */
     private boolean mayStillCome(boolean lacksAllWork) {
         Set<WorkKind> background = failed.run().usual().background();
@@ -92,6 +112,8 @@ final class CallRules {
                         || (!lacksAllWork && (background == null || !background.isEmpty())));
     }
 
+    // Reference exploration#a-call-that-has-failed-halfway: the called method has no parameters, like a job that sends
+    // the rows of an outbox table | The next call of this method can do the rest of the work
     private Optional<Conduct> ofFailedWrite(DataOfCalls known) {
         List<MadeCall> suspects = suspects();
         if (suspects.isEmpty()) {

@@ -135,6 +135,14 @@ final class DataOfCalls {
                 || read.stream().anyMatch(isOutside.and(isNew.negate()))) {
             return new Extent.Unclear();
         }
+        // Reference exploration#a-call-that-has-failed-halfway: the application has stored a value that it never stores
+        // without faults, such as a status `FAILED` or `PENDING` | This value can be the application's way to handle
+        // the error
+        // Reference exploration#a-call-that-has-failed-halfway: a message still waits for its consumer | The consumer
+        // can do the rest of the work later
+        // Reference exploration#a-call-that-has-failed-halfway: the test never reads the data that the call has left
+        // behind, such as a row in an audit table | The application may leave this data on purpose. The testkit sees
+        // reads that go through a client, through the application, or through its own methods, such as `records(topic)`
         Optional<Difference> handling = items.stream()
                 .filter(isNew.and(isOutside))
                 .findFirst()
@@ -186,12 +194,15 @@ final class DataOfCalls {
     Optional<SilentLoss> lossOf(MadeCall call, List<MadeCall> undone) {
         ValueCounts due = without(undone);
         List<Item> items = steadyItems(calls, after(call), before(call), due);
+        // Reference exploration#a-call-whose-work-is-missing: The application has stored a value that it never stores
+        // without faults, such as a status `PENDING`.
         boolean hasNewValue = items.stream()
                 .anyMatch(item -> own.count(item) > 0
                         && calls.stream()
                                 .allMatch(each ->
                                         before(each).count(item) + after(each).count(item) == 0)
                         && counts(asked.getFirst()).count(item) == 0);
+        // Reference exploration#a-call-whose-work-is-missing: A message still waits for its consumer.
         boolean hasWaitingWork = own.waitingBeyond(due).isPresent()
                 && own.waitingBeyond(counts(asked.getFirst())).isPresent();
         List<Item> work = items.stream()

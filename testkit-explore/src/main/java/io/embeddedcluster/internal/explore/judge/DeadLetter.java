@@ -50,6 +50,8 @@ record DeadLetter(FailedTest failed, String message, Place source, Place aside) 
         }
     }
 
+    // Reference exploration#the-answer-of-a-call: The testkit also treats the delivery of a message to your application
+    // as a call. If the message ends as a dead letter, the testkit takes this as an error answer.
     /** {@return what the deliveries show; empty if no message lies aside, or if the data has a harm that no dead letter explains} */
     static Optional<Conduct> conduct(FailedTest failed) {
         List<Difference> differences = failed.askedDifferences();

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Fallback(StepName read, Difference.@Nullable OtherValue value) implements Difference.Decisive {
 
+    // Reference exploration#a-fallback: If a read fails, your application may go on with a default value. For example,
+    // it charges a flat rate if it cannot read the shipping rates. The test may then fail, because it expects the usual
+    // value. The testkit still counts the run as passed, and prints a [note](../explore-results.md#read-the-summary),
+    // provided that the application has made all its usual writes.
     /** @param hasOtherAnswer whether a call that has met the fault has given another answer than without faults, and no error */
     static Optional<Fallback> of(FailedTest failed, boolean hasOtherAnswer) {
         List<Hit> hits = failed.run().hits();

@@ -6,13 +6,29 @@ import io.embeddedcluster.internal.explore.judge.Evidence.Ending;
 import io.embeddedcluster.internal.explore.judge.Evidence.Faults;
 
 /**
- * The rules of {@code docs/reference/exploration.md}. A find needs positive evidence, and then a {@link Confirmation}.
+ * The rules that decide whether a run shows a bug. A find needs positive evidence, and then a {@link Confirmation}.
  * If no rule gives this evidence, the case is not judged. Add no rule for one example.
  */
 public final class Judge {
 
     private Judge() {}
 
+    // Reference exploration#the-eight-rules: 1 | The test fails, but the fault has also hit a call of the test itself.
+    // For example, an outage broke the test's own send, so the application never got its input | not judged
+    // Reference exploration#the-eight-rules: 2 | A check of the testkit fails, such as `shipped.check()`. Or a process
+    // of the application crashes, although the testkit has not killed it | bug
+    // Reference exploration#the-eight-rules: 3 | [The answer of a call](#the-answer-of-a-call) to your application
+    // contradicts the stored data. For example, `cart.add("coat")` returns as usual, but the cart lacks the coat. The
+    // same rule applies to a message that ends as a dead letter, although a part of its work is stored | bug
+    // Reference exploration#the-eight-rules: 4 | The test fails because the application has done some work twice | bug
+    // Reference exploration#the-eight-rules: 5 | The test fails only because the application has handled the fault
+    // correctly: it has reported the error to its caller, or has used a [fallback value](#a-fallback) after a failed
+    // read | passed
+    // Reference exploration#the-eight-rules: 6 | The test has waited, and the result is still missing or wrong: a wait
+    // times out, or an assertion fails right after a `sleep` or a `poll` | bug
+    // Reference exploration#the-eight-rules: 7 | The test fails, and none of the rules above fits | not judged
+    // Reference exploration#the-eight-rules: 8 | The test passes | passed. If the data differs from the runs without
+    // faults, the summary prints a note about the difference
     /**
      * Returns what one run shows.
      *
@@ -31,6 +47,9 @@ public final class Judge {
         if (run.ending() == Ending.CHECK_FAILED || run.ending() == Ending.CRASHED || run.has(Harm.HALF_DONE)) {
             return Judgment.VIOLATION;
         }
+        // Reference exploration#the-eight-rules: A test can fail only because it has checked its result too early. So
+        // if the application is still working after the test has failed, the run is not judged. Only rule 2, and the
+        // bug `HALF DONE` of rule 3, still give a bug then.
         if (run.wasEarly()) {
             return unlessHonest(run, run.ending() == Ending.GOT_ERROR ? Judgment.NO_WITNESS : Judgment.JUDGED_EARLY);
         }
@@ -40,6 +59,13 @@ public final class Judge {
         if (run.has(Harm.FALLBACK)) {
             return Judgment.FELL_BACK;
         }
+        // Reference exploration#the-eight-rules: An application may put a message aside to handle it later, for example
+        // in a retry topic. The test then misses the result, although the message is not lost. So such a run is not
+        // judged, unless the moved message has done visible harm.
+        // Reference exploration#the-eight-rules: A moved message has done harm if it has expired in a RabbitMQ queue.
+        // It has also done harm if it has come back, and has overwritten the result of a newer message. For example,
+        // the status "opened" replaces the later status "closed". This counts only if the newer message was never put
+        // aside, and if no work is missing.
         if (run.has(Harm.MOVED) && !run.has(Harm.STUCK) && (run.hasWorkLeft() || !run.has(Harm.DOUBLED))) {
             return unlessHonest(run, Judgment.DIVERTED);
         }
@@ -50,6 +76,10 @@ public final class Judge {
             return unlessHonest(
                     run, run.hasWorkLeft() && !run.has(Harm.DOUBLED) ? Judgment.DEADLINE : Judgment.VIOLATION);
         }
+        // Reference exploration#the-eight-rules: For rule 4, the testkit needs one of two proofs. Either it sees a
+        // doubled row or a second delivery, while no other work of the application is missing or has failed. Or the
+        // test fails if the answer to a write is lost, but passes if the write itself is lost. The client retries in
+        // both runs, but only after the lost answer does the server write twice.
         return bearsLostRequest || (run.ending() == Ending.FAILED && hasSurplus(run))
                 ? Judgment.VIOLATION
                 : unlessHonest(run, Judgment.NO_WITNESS);

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  */
 record MadeCalls(List<TestCalls> samples, List<MadeCall> all, Optional<List<State>> statesBeforeNext) {
 
+    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit judges no call if the test itself changes
+    // the data after its last call, for example with a cleanup in a `finally` block. So clean up in `@AfterEach`.
     /** {@return empty if the calls are not known, or if the test has left its usual course} */
     static Optional<MadeCalls> of(RunRecord run, FailureRecord failure) {
         List<TestCalls> samples = run.usual().calls();

@@ -9,6 +9,9 @@ import java.util.Optional;
 /** Only a read has failed, and the application has written another value to the place of this read. So it has lost the value that was there. */
 public record Overwrite(StepName read, Difference.OtherValue value) implements Difference.Decisive {
 
+    // Reference exploration#a-fallback: The application must not store a default value in the same place that it has
+    // failed to read. For example, it must not assume an empty cart after a failed read, and then save this cart. Such
+    // a write destroys the stored data, so the testkit reports the bug `LOST`.
     static Optional<Overwrite> of(FailedTest failed) {
         List<Hit> hits = failed.run().hits();
         return hits.stream()

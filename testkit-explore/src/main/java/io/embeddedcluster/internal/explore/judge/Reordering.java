@@ -50,6 +50,12 @@ public record Reordering(Cause cause, Place source, String earlier, String later
         }
     }
 
+    // Reference exploration#limits-of-the-comparison: The testkit notices if two messages have changed places in a
+    // topic, a queue or a [list of effects](../checks.md#effects), either when they were stored or when they were
+    // delivered. It reports this as `REORDERED` only if the test has failed, and if nothing is lost or doubled.
+    // Reference exploration#limits-of-the-comparison: The testkit does not see the values in SQL statements. So it can
+    // recognize a wrong order of updates only by the final row. For example, the messages "opened" and "closed" both
+    // update one row. If no write is missing, but the row ends with "opened", the testkit reports `REORDERED`.
     /** {@return the pair that explains most} Messages of different keys count only if the data has no other difference. */
     static Optional<Reordering> of(List<State> usual, State state, List<MessageTrail> trails) {
         List<WrongValue> wrong = wrongValues(usual, state);

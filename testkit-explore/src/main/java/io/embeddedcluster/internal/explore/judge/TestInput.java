@@ -63,6 +63,9 @@ record TestInput(Usual usual, Sends sends, boolean hasInstances) {
                 .collect(Collectors.toSet());
     }
 
+    // Reference exploration#limits-of-the-comparison: If the test fails before it has sent all its messages, the
+    // testkit must estimate which data to expect. The bug report can then be inaccurate: for example, it may report a
+    // message as lost although the test never sent it.
     /**
      * Returns the function that reduces a number of a whole loop to the rounds that have begun. Each round begins with a send like the first send,
      * also if the test sends through the application.

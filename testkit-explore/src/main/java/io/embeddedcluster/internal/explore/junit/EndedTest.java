@@ -102,6 +102,10 @@ final class EndedTest {
         return hasRunBesideOthers || QuarkusTests.have(exploration.test().getUniqueId());
     }
 
+    // Reference settings#a-time-limit-for-all-tests: All tests first run as usual. The explorations begin after the
+    // last test, and share the given time. The tests of a `@Suite` are explored when the suite ends.
+    // Reference settings#a-time-limit-for-all-tests: If Surefire uses several forked JVMs, the explorations begin after
+    // each test class instead. The first classes can then use up all the time.
     /** Only the whole suite shows how to share a limited time. */
     boolean waitsForLastTest() {
         return needsJvmAlone() || (exploration.suite().budget().hasLimit() && !isDemanded);
@@ -179,6 +183,9 @@ final class EndedTest {
                             ? Explored.toMend(exploration.spec(), obstacle.get())
                             : Explored.notAtAll(exploration.spec(), obstacle.get()));
         }
+        // Reference settings#a-time-limit-for-all-tests: When the time is over, the testkit tries no further fault. The
+        // build can still take a little longer, for two reasons: the testkit finishes the repeats that confirm a
+        // failure, and each `@ExploreTest` gets at least one run with a fault.
         if (suite.budget().isSpent() && !isDemanded) {
             return Optional.of(
                     Explored.postponed(exploration.spec(), exploration.earlier().untried()));
@@ -220,6 +227,8 @@ final class EndedTest {
         if (!summary.isWithoutResult()) {
             ExploringJvm.get().switchUse.noteResult();
         }
+        // Reference settings#retries-of-the-build: If a test fails in its ordinary run, without any fault, the build
+        // retries it as usual. If it passes in the retry, the testkit then explores it.
         if (hasFailed) {
             return; // its own failure fails the build, unless a retry mends it and explores it
         }

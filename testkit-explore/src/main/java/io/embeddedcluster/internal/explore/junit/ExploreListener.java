@@ -39,6 +39,9 @@ public final class ExploreListener implements TestExecutionListener {
             jvm.sharesSuites = true;
         }
         if (isOn) {
+            // Reference settings#explorations-in-a-build: The setting `embeddedcluster.explore` turns on JUnit's
+            // automatic detection of extensions. Before JUnit 5.12, this also activates the extensions of other
+            // libraries on your class path.
             AutoDetection.enable(AutoDetection.parametersOf(plan));
             jvm.switchUse.noteClasses(classesOf(plan).toList());
         }

@@ -70,6 +70,8 @@ final class ExploreSwitch {
         this.deferred = afterLastTest(outermost);
     }
 
+    // Reference settings#explorations-in-a-build: The setting `embeddedcluster.explore` needs JUnit 5.5 or newer, and
+    // `junit-platform-launcher`, which Surefire and the IDEs add.
     /**
      * Returns whether the setting is true, outside of a nested run.
      *
@@ -85,6 +87,8 @@ final class ExploreSwitch {
         return value.equals("true") && !isRepetition(context);
     }
 
+    // Reference settings#tests-that-are-not-explored: To keep a test out of the explorations, annotate it with JUnit's
+    // `@DisabledIfSystemProperty(named = "embeddedcluster.explore", matches = "true")`.
     /** One shard may lack a judged case, because {@code merge} sees all of them. */
     private static boolean demandsJudgedCase(ExtensionContext context) {
         return isOn(context)
@@ -140,6 +144,11 @@ final class ExploreSwitch {
                 Deferred.class));
     }
 
+    // Reference settings#explorations-in-a-build: Each test first runs as usual. If it has used a cluster, or a
+    // database in a container, the testkit explores it after the last test of its class.
+    // Reference settings#explorations-in-a-build: If JUnit runs tests in parallel, the testkit explores them only after
+    // the last test has ended. A test with an annotation of the testkit, such as `@EmbeddedCluster`, is the exception:
+    // its exploration does not wait for the last test.
     /** Takes note of an ordinary test that has just ended. */
     void add(ExtensionContext test) {
         if (TestWorlds.declarations(test).isEmpty()

@@ -13,6 +13,10 @@ final class OwnJvmGuard {
     private final ExploringJvm jvm = ExploringJvm.get();
     private final Optional<OutsideGuard> guard;
 
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: Your JVM may forbid the loading of agents. The
+    // testkit then cannot keep the runs of an exploration in this JVM from reaching servers outside the test, such as a
+    // shared database. So it repeats your test only in extra JVMs. To allow runs in the JVM of the test anyway, set
+    // `embeddedcluster.explore.outside=*`.
     /**
      * Begins to guard.
      *
@@ -38,6 +42,9 @@ final class OwnJvmGuard {
         return named.haveAll() || ExploringJvm.get().attachment.isPossible();
     }
 
+    // Reference exploration#connections-that-the-testkit-cannot-refuse: from the JVM of the build's tests, while JUnit
+    // runs other tests there in parallel | It refuses only the connections of the explored test's thread, and of the
+    // threads that this test starts
     /** Applies the guard to this thread, and to each thread that this thread starts. */
     void includeThisThread() {
         guard.ifPresent(jvm.guardOfThread::set);

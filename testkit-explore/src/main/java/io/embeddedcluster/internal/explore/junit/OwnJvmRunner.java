@@ -78,6 +78,9 @@ final class OwnJvmRunner implements Runner {
         return LoadedAgent.find().isPresent();
     }
 
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: Without its agent, or if JUnit runs tests in
+    // parallel in this JVM, the testkit [must guess](exploration.md#whose-call-it-is) whether the test or the
+    // application has made a call. The summary of the exploration says so in one line.
     @Override
     public void watchCalls() {
         if (!isAlone) {

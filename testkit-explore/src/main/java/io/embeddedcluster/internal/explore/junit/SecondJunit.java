@@ -31,6 +31,8 @@ final class SecondJunit implements TestExecutionListener {
     private static final Map<String, String> WITHOUT_TIMEOUTS =
             Map.of("junit.jupiter.execution.timeout.mode", "disabled");
 
+    // Reference settings#explorations-in-a-build: With Surefire 2, the runs of an exploration get JUnit's configuration
+    // parameters only from system properties and from `junit-platform.properties`.
     /** Surefire 2 and Gradle 6 bring a launcher that is older than 1.8, and that cannot inherit parameters. It reads the properties and the file itself. */
     private static final boolean IS_RECENT = ReflectionSupport.tryToLoadClass(
                     "org.junit.platform.launcher.LauncherSession")

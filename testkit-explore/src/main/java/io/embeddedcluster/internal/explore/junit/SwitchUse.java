@@ -40,6 +40,9 @@ final class SwitchUse {
         hasResult = true;
     }
 
+    // Reference settings#tests-that-are-not-explored: If no run of any test has [a clear
+    // result](../explore-results.md#not-judged), the build fails: after the last test class, JUnit reports an
+    // additional failed test, `build[exploration]`.
     /** {@return why the build must fail, if the tests of this JVM are its last tests; only once} */
     synchronized Optional<String> takeFailure() {
         if (classes.isEmpty()

@@ -24,6 +24,10 @@ import java.util.stream.Stream;
 /**
  * The cases that the runs without faults suggest, the most promising first.
  *
+ * <p>A case aims at a poll by counting: it chooses the third poll, for example, because this poll has returned records without faults. If the test
+ * sends its input while the consumer polls, the third poll can be empty in the next run. The fault then has another effect, and a failure can stay
+ * unconfirmed.
+ *
  * @param further the cases for the time that is left: the other calls of each moment, and the other faults of a start
  */
 public record Plan(List<Case> cases, List<Case> further) {

@@ -40,7 +40,10 @@ public enum Timing {
         return words;
     }
 
-    /** {@return for how long work after the end of the test counts} Later work can be a heartbeat. */
+    /**
+     * {@return for how long work after the end of the test counts} An application can still work after the test has seen its result, for example to
+     * commit an offset. So the requests of this time get faults too. Later work can be a heartbeat.
+     */
     public Duration longestLateWork() {
         return longestLateWork;
     }
@@ -59,6 +62,8 @@ public enum Timing {
         return untriedKinds;
     }
 
+    // Reference exploration#slower-modes: If an exploration must run with the real clock, the testkit leaves out [the
+    // faults that last for minutes](faults-by-name.md#long-faults), and the faults at the start of the application.
     /** {@return the moments and the faults that a plan has} */
     List<Moment> planned(List<Moment> moments) {
         return moments.stream()

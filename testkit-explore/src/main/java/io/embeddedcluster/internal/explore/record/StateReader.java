@@ -41,6 +41,12 @@ public final class StateReader {
                         ReportedEffect::list, Collectors.mapping(ReportedEffect::value, Collectors.toList())));
     }
 
+    // Reference exploration#limits-of-the-comparison: The comparison leaves out keys that expire, ephemeral znodes,
+    // columns with times or generated values, and Flyway's own table.
+    // Reference exploration#limits-of-the-comparison: The comparison leaves out a topic or table that grows while the
+    // application is idle.
+    // Reference exploration#limits-of-the-comparison: The comparison leaves out the data of real brokers, and of [your
+    // own stores](#your-own-stores).
     /** {@return the present state} */
     public static State read(JoinedWorld world, StepLog log) {
         StateReader reader = new StateReader(world);

@@ -40,6 +40,8 @@ public final class TestReads implements Moments.Listener, AutoCloseable {
         this.isBackground = isBackground;
     }
 
+    // Reference exploration#calls-that-the-testkit-cannot-judge: If an SQL statement has a join, the testkit sees only
+    // its first table.
     /**
      * Begins to listen.
      *

@@ -26,6 +26,9 @@ public final class CallStatesRun extends RehearsalRun {
         this.restsLong = restsLong;
     }
 
+    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit judges calls only in the default mode of
+    // an exploration, in which [extra JVMs run the test and skip idle time](#slower-modes). It sees only the calls on
+    // the thread of the test.
     /**
      * Returns the calls of two such runs; empty if the test makes no call that uses a server, or if a run fails. The rests of the runs differ, so the runs
      * agree only on data that does not depend on time.

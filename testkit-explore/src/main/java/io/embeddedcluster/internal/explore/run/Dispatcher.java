@@ -92,6 +92,8 @@ public final class Dispatcher {
                     + own.outsideOption() + named.with(forbidden) + " if each repeat of the test may do this");
             return outcome.isReported() ? outcome : Outcome.NOT_BEGUN;
         }
+        // Reference exploration#your-own-stores: If a cleanup fails, or if the JVM of a run dies, wrong data may remain
+        // in your store. The exploration then stops, and fails the build.
         if (outcome.mayHaveLeftData()
                 && (guardsStores || (run.hasFaults() && outcome.stores().have(Kind.SERVER)))) {
             stop("the cleanup of the test may not have finished in the run \"" + run.name()

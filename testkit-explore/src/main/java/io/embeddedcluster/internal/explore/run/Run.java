@@ -134,7 +134,10 @@ public abstract class Run implements Serializable {
         return Picture.NONE;
     }
 
-    /** {@return the real time after which the worker of this run counts as hanging} */
+    /**
+     * {@return the real time after which the worker of this run counts as hanging} It includes the setup and the cleanup of the test. A run with faults
+     * gets about seven minutes, and a slow test gets more. On the clock of a worker that skips time, the limit is five times as long.
+     */
     public abstract Duration limit();
 
     /** {@return how the run has ended so far} */

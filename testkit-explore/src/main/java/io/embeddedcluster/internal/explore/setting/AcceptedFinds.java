@@ -110,6 +110,11 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
         this(file, lines, Optional.empty());
     }
 
+    // Reference formats#accepted-findstxt: The line `version 1` is optional, and a line that begins with `#` is a
+    // comment.
+    // Reference formats#accepted-findstxt: Each other line has the form `<test>: <fault> at <moment> because <your
+    // reason>`. The [moment](faults-by-name.md#moments) is the request or event at which the fault comes. A star stands
+    // for any text.
     /**
      * Reads and closes a file.
      *
@@ -152,6 +157,11 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
         return test + ": " + planned.faults() + " at " + planned.moment();
     }
 
+    // Reference formats#accepted-findstxt: Instead of a fault, a line can name [a kind of
+    // harm](reports.md#a-bug-on-the-console), such as `doubled`. It then accepts this harm from any fault, and you may
+    // leave out `at <moment>`.
+    // Reference formats#accepted-findstxt: A line with `doubled` does not accept a run that has also lost something, so
+    // that an accepted duplicate cannot hide a loss. A line with `wrong` also accepts the harm `reordered`.
     /** {@return whether a line accepts this find} */
     public boolean has(String test, Case planned, FindKind kind) {
         return lines.stream().anyMatch(line -> line.accepts(test, planned) && line.allows(kind));

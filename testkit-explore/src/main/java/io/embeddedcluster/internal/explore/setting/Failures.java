@@ -13,6 +13,17 @@ public record Failures(Set<String> names) {
     /** The results that fail a build if the user chooses none. */
     public static final Failures DEFAULT = parse("violation,deadline");
 
+    // Reference settings#what-fails-the-build: `violation,deadline` | all bugs; this is the default. `deadline` means
+    // the bugs in which a wait of the test timed out, and `violation` means all other bugs
+    // Reference settings#what-fails-the-build: `unexplored` | all bugs, and also each test whose exploration has no run
+    // with [a clear result](../explore-results.md#not-judged). This includes a test that makes no request that a fault
+    // could hit
+    // Reference settings#what-fails-the-build: `violation,deadline,note,unknown` | all bugs, and also two weaker
+    // [results](../explore-results.md#read-the-summary). `note` means a run in which the test has passed, but the data
+    // differs from the runs without faults. `unknown` means a run that is "not judged": it neither proves nor excludes
+    // a bug
+    // Reference settings#what-fails-the-build: `none` | no bug. The summary only prints the bugs, and the tests that
+    // cannot be explored
     /**
      * Reads a text such as {@code violation,note}, or {@code none}. The word {@code unexplored} alone adds to the default, so that finds still fail.
      *
@@ -30,11 +41,16 @@ public record Failures(Set<String> names) {
         return new Failures(names.equals(Set.of(UNEXPLORED)) ? Set.of("violation", "deadline", UNEXPLORED) : names);
     }
 
+    // Reference settings#what-fails-the-build: The value `violation` includes [flaky
+    // tests](exploration.md#a-test-that-fails-without-a-fault).
     /** {@return whether this result fails a build} */
     public boolean has(Result result) {
         return names.contains(result.category().name().toLowerCase(Locale.ROOT));
     }
 
+    // Reference settings#what-fails-the-build: Unless the value is `none`, the build also fails in two further
+    // situations: no run of any test has a clear result, or the testkit [cannot explore a
+    // test](#tests-that-are-not-explored) until you change it.
     /** {@return false if the user wants only reports} */
     public boolean hasAny() {
         return !names.contains("none");

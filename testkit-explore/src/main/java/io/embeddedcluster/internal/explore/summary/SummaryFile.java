@@ -39,23 +39,41 @@ public final class SummaryFile {
     /** {@return the text of the file} */
     public static String json(Summary summary) {
         JsonObject all = new JsonObject();
+        // Reference formats#explorationjson: `format` | always the text `embedded-cluster-exploration`
         all.addProperty("format", FORMAT);
+        // Reference formats#explorationjson: `version` | the version of this file format, at present 1
         all.addProperty("version", VERSION);
+        // Reference formats#explorationjson: `test` | the test method or the command that was explored
         all.addProperty("test", summary.test());
+        // Reference formats#explorationjson: `shard` | the part of the exploration that this CI job has run. `2/8`
+        // means the second of eight parts, and `1/1` means the whole exploration
         all.addProperty("shard", summary.shard().toString());
+        // Reference formats#explorationjson: `runs`, `millis` | how many times the exploration has run the test, and
+        // how many milliseconds this took
         all.addProperty("runs", summary.runCount());
         all.addProperty("millis", summary.time().toMillis());
+        // Reference formats#explorationjson: `obstacle`, optional | why the test was not explored
         if (!summary.obstacle().isEmpty()) {
             all.addProperty("obstacle", summary.obstacle());
         }
+        // Reference formats#explorationjson: `flaky`, optional | the report that begins with `FLAKY`, if the test
+        // sometimes fails without any fault
         if (summary.isFlaky()) {
             all.addProperty("flaky", summary.flakiness());
         }
+        // Reference formats#explorationjson: `remarks`, optional | the remarks that the exploration has printed in its
+        // summary, such as why its runs could not work in parallel
         addTexts(all, "remarks", summary.remarks());
+        // Reference formats#explorationjson: `untriedKinds`, optional | the kinds of faults that the exploration could
+        // not try with this test, each with the reason
         addTexts(all, "untriedKinds", summary.untriedKinds());
+        // Reference formats#explorationjson: `bySwitch`, optional | true if the test is an ordinary test that
+        // `-Dembeddedcluster.explore=true` has explored, and not an `@ExploreTest`
         if (summary.isBySwitch()) {
             all.addProperty("bySwitch", true);
         }
+        // Reference formats#explorationjson: `cases` | a list of [cases](#fields-of-a-case). A case is one run of the
+        // test with a certain fault at a certain request
         JsonArray cases = new JsonArray();
         summary.rows().forEach(row -> cases.add(json(row)));
         all.add("cases", cases);
@@ -112,7 +130,11 @@ public final class SummaryFile {
 
     private static JsonObject json(Summary.Row row) {
         JsonObject json = new JsonObject();
+        // Reference formats#fields-of-a-case: `name` | the name of the case
         json.addProperty("name", row.name());
+        // Reference formats#fields-of-a-case: `faults` | the injected faults. Each has three fields: `moment` is the
+        // kind of request, such as `INSERT into shipments`; `call` says which of these requests was hit, such as the
+        // second; `fault` is the name of the fault
         JsonArray faults = new JsonArray();
         for (ArmedFault.Aim aim : row.aims()) {
             JsonObject fault = new JsonObject();
@@ -122,17 +144,34 @@ public final class SummaryFile {
             faults.add(fault);
         }
         json.add("faults", faults);
+        // Reference formats#fields-of-a-case: `result` | the result in the words of older releases. New tools should
+        // read the field `class` instead. The values are `PASSED`, `FOUND`, `SAME_FAILURE`, `NOT_REPEATED`,
+        // `REACHED_THE_TEST`, `JUDGED_EARLY`, `UNKNOWN`, `NOT_REACHED`, `NOT_TRIED` and `SPARED`
         json.addProperty("result", firstName(row.result()));
+        // Reference formats#fields-of-a-case: `failure` | the text of the test's failure under these faults
         json.addProperty("failure", row.failure());
+        // Reference formats#fields-of-a-case: `class` | the result: `PASSED`, `VIOLATION`, `DEADLINE`, `ACCEPTED`,
+        // `UNKNOWN` or `NOT_TRIED`. `DEADLINE` is a bug in which the test has waited in vain for its result, and
+        // `VIOLATION` is any other bug. `UNKNOWN` means that the run neither proves nor excludes a bug. Files of older
+        // releases lack this field; the command `merge` then treats each of their bugs as a `VIOLATION`
         json.addProperty("class", row.result().category().name());
+        // Reference formats#fields-of-a-case: `reason` | a name that says why the case has the result in its field
+        // `class`, such as `JUDGED_EARLY`
         json.addProperty("reason", row.result().name());
+        // Reference formats#fields-of-a-case: `signature`, optional | a text that identifies the bug. Two cases with
+        // the same signature show the same bug
         if (!row.signature().isEmpty()) {
             json.addProperty("signature", row.signature());
         }
+        // Reference formats#fields-of-a-case: `line`, optional | the line of your application's code that made the call
+        // which the last fault has hit
         if (!row.line().isEmpty()) {
             json.addProperty("line", row.line());
         }
+        // Reference formats#fields-of-a-case: `notes`, optional | how the data differs from the runs without faults
         addTexts(json, "notes", row.notes());
+        // Reference formats#fields-of-a-case: `triedAgo`, optional | for a case that this build has not tried: how many
+        // explorations ago an earlier build last tried it
         if (row.triedAgo() > 0) {
             json.addProperty("triedAgo", row.triedAgo());
         }

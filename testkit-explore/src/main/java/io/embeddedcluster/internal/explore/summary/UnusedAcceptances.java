@@ -46,6 +46,9 @@ public final class UnusedAcceptances {
         return new UnusedAcceptances(spec.accepted(), spec.test(), spec.shard(), possible, rows).remarks();
     }
 
+    // Reference formats#accepted-findstxt: The summary of an exploration names each line that you no longer need: its
+    // test is gone, it matches no fault that the exploration can try, or the test now passes under all faults that it
+    // matches. Such a line does not fail the build.
     List<String> remarks() {
         List<String> remarks = new ArrayList<>();
         for (Line line : accepted.lines()) {

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  */
 record BoundPortGuard(SocketChannel holder, InetSocketAddress address) implements PortGuard {
 
+    // Reference operating-systems#ports: On Linux, the testkit keeps the port reserved.
     /**
      * Binds to the address.
      *

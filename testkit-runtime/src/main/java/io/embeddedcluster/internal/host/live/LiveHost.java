@@ -36,6 +36,8 @@ final class LiveHost implements Host, Machine.Life {
     /** A slow node adds up shorter rests, because the operating system cannot wait for less. */
     private static final long LEAST_REST_NANOS = 1_000_000;
 
+    // Reference operating-systems#differences: On Windows, the timers of the testkit fire up to 16 ms late, and its
+    // shell scripts need WSL.
     /** Timers of Windows are up to this late. A slow node subtracts such a delay from its next rests. */
     private static final long COARSEST_TIMER_NANOS = 16_000_000;
 

@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  */
 record PortablePortGuard(DatagramChannel token, InetSocketAddress address) implements PortGuard {
 
+    // Reference operating-systems#ports: Windows and macOS cannot reserve the port of a killed node. So on these
+    // systems, the testkit takes its ports from the range 10000 to 18999, which the system never assigns by itself. If
+    // another program takes the port while the node is down, `start()` fails and says so.
     private static final int FIRST_RANDOM_PORT = 10_000;
     private static final int RANDOM_PORT_COUNT = 9_000;
 

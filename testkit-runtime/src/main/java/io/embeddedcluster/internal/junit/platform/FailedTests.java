@@ -35,6 +35,10 @@ public final class FailedTests {
         this.listener = listener;
     }
 
+    // Reference settings#explorations-in-a-build: When the exploration of a test begins, JUnit has already reported
+    // this test as passed. So each bug appears as an additional failed test in the same class. If your test is named
+    // `ships`, the additional tests are named `ships[exploration]`, `ships[exploration 2]` and so on. You cannot run
+    // them by these names. To explore again, run the test `ships`.
     /**
      * Reports the failures of one exploration.
      *
@@ -68,6 +72,10 @@ public final class FailedTests {
         return true;
     }
 
+    // Reference settings#explorations-in-a-build: If JUnit's engine is on the module path, add the JVM option
+    // `--add-opens org.junit.jupiter.engine/org.junit.jupiter.engine.descriptor=org.junit.platform.commons`. Without
+    // this option, the testkit cannot add a failed test for each bug. JUnit then reports the bugs as failures of the
+    // class or of `JUnit Jupiter`, and the testkit refuses the setting `embeddedcluster.explore.minutes`.
     /** {@return whether Jupiter shows the fields that {@link #report} needs} */
     public static boolean arePossible(ExtensionContext context) {
         return field(context, EngineExecutionListener.class).isPresent();

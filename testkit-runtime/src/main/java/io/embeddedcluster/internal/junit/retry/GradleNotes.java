@@ -26,6 +26,11 @@ record GradleNotes(Path folder) {
     private static final String PREFIX = "embedded-cluster-retry-";
     private static final String ENDING = ".properties";
 
+    // Reference settings#retries-of-the-build: Under Gradle, the testkit remembers a bug for the retry in a file in
+    // `build/test-results/TASK/binary`. If your build moves this folder, the retry does not find the file, and explores
+    // the test again. If the bug does not appear again, the build still fails, with "could not be retried". But with
+    // the plugin's option `classRetry`, such a build would pass. So do not use `classRetry` if you have moved this
+    // folder.
     /** {@return the notes of the task that has started this JVM, if its results are in the usual place} */
     static Optional<GradleNotes> ofRunningTask() {
         return Optional.ofNullable(System.getProperty(WORK_FOLDER))

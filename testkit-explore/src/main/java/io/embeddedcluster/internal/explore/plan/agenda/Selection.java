@@ -68,6 +68,9 @@ public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean
                 .filter(any -> !idle.isEmpty());
     }
 
+    // Reference exploration#your-own-stores: If a test uses one of your own stores, faults come only during the test
+    // method. A fault in `@BeforeEach` could keep this method from saving an old value, and `@AfterEach` would then put
+    // a wrong value back.
     private boolean isHarmless(Case planned) {
         return !sparesSetUp || !planned.isInSetUp();
     }

@@ -12,7 +12,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Orders the tests that share a limited time, so that few tests reach all places at which the application works. */
+/**
+ * Orders the tests that share a limited time, so that few tests reach all places at which the application works.
+ *
+ * <p>Tests with a bug in an earlier build come first. The places of a test come from its ordinary run, in which the testkit does not see the calls
+ * to an HTTP stub.
+ */
 public final class SuiteOrder {
 
     /**

@@ -61,6 +61,8 @@ final class AnswerReader {
         this.code = code;
     }
 
+    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit cannot read an answer that comes through a
+    // callback, a reactive stream, or a client that hides the HTTP status.
     /** @param objects of the call, with its arguments */
     Answer read(@Nullable Object result, CallOfTest call, List<@Nullable Object> objects) {
         try {

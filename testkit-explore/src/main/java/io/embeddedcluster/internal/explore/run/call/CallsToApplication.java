@@ -67,6 +67,9 @@ public final class CallsToApplication implements LoadedAgent.Bounds, AutoCloseab
         this.listener = listener;
     }
 
+    // Reference exploration#the-answer-of-a-call: A call is a method call or an HTTP request from your test to your
+    // application. If a method returns a `CompletableFuture`, the testkit takes the result of this future as the
+    // answer.
     /** Begins to watch the present thread. */
     public static CallsToApplication watch(
             LoadedAgent agent, Set<String> methods, TestCode code, Optional<Listener> listener) {

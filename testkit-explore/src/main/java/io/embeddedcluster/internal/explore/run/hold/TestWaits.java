@@ -62,6 +62,10 @@ public final class TestWaits implements AutoCloseable {
         return new TestWaits(moments, code, last::inTest, Optional.of(last));
     }
 
+    // Reference exploration#the-hold: Your test may wait by calling a method of your application, such as
+    // `jobs.awaitDone(3)`. The testkit never extends a wait inside your application, because this would change the
+    // application's own timeouts. Instead, it pauses the test just before this call, until the application has finished
+    // its work.
     /**
      * Watches the present thread. Before the call in which the test waits, the listener gets a sleep of no length.
      *
@@ -109,6 +113,13 @@ public final class TestWaits implements AutoCloseable {
         return SkippedTime.isOn();
     }
 
+    // Reference exploration#the-hold: Awaitility, Mockito's `timeout`, Reactor's `StepVerifier`, or the testkit's own
+    // `await()` | yes
+    // Reference exploration#the-hold: a latch, a future or `Thread.sleep` | yes
+    // Reference exploration#the-hold: `withTimeout` in Kotlin's `runBlocking` | yes
+    // Reference exploration#the-hold: a `poll` of the test's own consumer | only if this `poll` is the last wait of the
+    // test
+    // Reference exploration#the-hold: Kotlin's `runTest`, `Object.wait` or `Thread.join` | no
     private void afterWait() {
         long beginNanos = SkippedTime.waitBeginNanos();
         boolean hasTimedOut = SkippedTime.hasTimedOut();

@@ -51,6 +51,9 @@ public record Hook(String type, String part, String loss, Predicate<Class<?>> fi
                         (method.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT | Modifier.NATIVE)) == 0);
     }
 
+    // Reference operating-systems#newer-jdks-and-libraries: `The hook in … does not fit this version of kafka-clients,
+    // so the testkit …` | The rest of the line names what the testkit can no longer do: see who has made a request,
+    // extend a wait of the test, or empty the local stores of Kafka Streams.
     /** {@return one sentence for each library and loss whose hooks do not fit} */
     public static List<String> misfits(Collection<Hook> hooks, ClassLoader classPath) {
         return hooks.stream()
@@ -79,6 +82,9 @@ public record Hook(String type, String part, String loss, Predicate<Class<?>> fi
         return part.isEmpty() ? type : type + "." + part;
     }
 
+    // Reference operating-systems#newer-jdks-and-libraries: The testkit checks only that the classes, methods and
+    // getters which it hooks still exist. If a new version of a library keeps such a method but no longer calls it, you
+    // get no warning.
     /** {@return whether the hook fits} It loads the class, but does not initialize it. */
     public Fit fit(ClassLoader classPath) {
         HookedLibrary library = HookedLibrary.of(type);

@@ -29,6 +29,10 @@ public record NamedServers(List<String> names) implements Serializable {
     private static final String ANY = "*";
     private static final Pattern NAME = Pattern.compile("\\*|([\\w.-]+|\\[[\\w:.%]+]):(\\*|[1-9]\\d{0,4})");
 
+    // Reference exploration#your-own-stores: `localhost:5432,api.sandbox.example:443` | these two servers
+    // Reference exploration#your-own-stores: `docker:*` | each port of the host named `docker`. You need such an entry
+    // if Docker runs your containers on another host, and you do not use [`testkit-drop-in`](../drop-in.md)
+    // Reference exploration#your-own-stores: `*` | each server
     /**
      * Reads the value of the setting.
      *

@@ -78,6 +78,9 @@ public final class OutsideGuard implements AutoCloseable {
                 || (ownPort != 0 && OpenPorts.now().listeners().containsKey(ownPort));
     }
 
+    // Reference exploration#connections-that-the-testkit-cannot-refuse: from a child process of a JUnit test | It
+    // cannot refuse the connection. On Linux, it looks at the sockets of the child once, at the end of the test method,
+    // and stops the exploration if it sees such a connection
     /** Notes the open connections of child processes, which no agent can refuse. */
     public void lookAtChildProcesses() {
         seen.addAll(OpenDescriptors.serversOf(

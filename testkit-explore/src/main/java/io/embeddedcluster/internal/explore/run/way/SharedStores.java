@@ -35,6 +35,15 @@ public record SharedStores(SeenStores seen, List<ForeignStore> shared) {
                         .toList());
     }
 
+    // Reference exploration#one-run-at-a-time: database | a database that [the testkit does not
+    // restore](databases.md#data-between-runs), if the test reaches it through a Spring `DataSource` or
+    // [`testkit-sql`](../databases.md) | never
+    // Reference exploration#one-run-at-a-time: server | any other TCP connection to another process, including a plain
+    // JDBC connection | only if you ask for it, with `embeddedcluster.explore.workers` or with `--parallel` of the
+    // stand-alone program
+    // Reference exploration#one-run-at-a-time: file | a file that the test both reads and writes, or that a JDBC URL
+    // names | only if you ask for it, with `embeddedcluster.explore.workers` or with `--parallel` of the stand-alone
+    // program
     /**
      * Returns why runs must not overlap. Two runs can pass side by side by luck, although each run destroys what the other run has saved.
      *

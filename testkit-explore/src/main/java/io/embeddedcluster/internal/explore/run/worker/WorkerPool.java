@@ -16,6 +16,8 @@ import java.util.Optional;
  * All workers of this JVM. A worker that has become warm serves later explorations too. Each worker ends when its standard input ends, so no worker
  * outlives this JVM, however this JVM ends.
  *
+ * <p>A worker gets its orders through this input, and opens no port for them.
+ *
  * <p>Threading: any thread.
  */
 public final class WorkerPool {

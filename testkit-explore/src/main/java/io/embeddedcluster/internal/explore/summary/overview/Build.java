@@ -130,7 +130,10 @@ record Build(Path project, Path folder, long id, Instant begin) {
         return lines;
     }
 
-    /** A daemon or an IDE outlives its builds, so its list can have the explorations of earlier builds. */
+    /**
+     * A daemon or an IDE outlives its builds, so its list can have the explorations of earlier builds. So only {@code mvn} on Linux or macOS prints one
+     * list of the unexplored tests for all modules and forks. With other tools and systems, each JVM prints its own list.
+     */
     boolean isOneRunOfMaven() {
         return ProcessHandle.of(id)
                 .flatMap(tool -> tool.info().commandLine())
