@@ -6,7 +6,7 @@ import io.embeddedcluster.internal.toxiproxy.ToxiproxyServer;
 
 /**
  * A Toxiproxy server in this JVM. Clients of Toxiproxy, such as toxiproxy-java and the command-line tool, can create proxies in front of
- * any address and add toxics to them. {@code docs/reference/differences.md} says how it differs from Shopify's server.
+ * any address and add toxics to them. {@code docs/reference/toxiproxy.md} says how it differs from Shopify's server.
  *
  * <p>A server for a cluster starts with a proxy for each link, such as {@code client-to-broker-1}, {@code broker-1-to-broker-2} and
  * {@code broker-1-to-quorum-1}. Clients keep the addresses that the cluster gave them, so these proxies cannot listen on a different

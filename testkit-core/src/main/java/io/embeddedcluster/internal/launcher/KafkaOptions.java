@@ -148,6 +148,8 @@ public final class KafkaOptions implements LaunchedSystem {
 
     private List<String> described(Cluster cluster) {
         List<String> lines = addresses(cluster);
+        // Reference programs#printed-keys: `zone.a=broker-1,quorum-1` and so on | the nodes of each [availability
+        // zone](../kafka.md#zones), with `--zones`
         for (Zone zone : cluster.zones()) {
             lines.add("zone." + key(zone.rack()) + "="
                     + String.join(
@@ -156,6 +158,8 @@ public final class KafkaOptions implements LaunchedSystem {
         if (hasSchemaRegistry) {
             lines.add("schema.registry.url=" + cluster.schemaRegistry().url());
         }
+        // Reference programs#printed-keys: `listener.plaintext` and so on | the addresses of each listener, if you pass
+        // `--security` several times
         if (security.size() > 1) {
             for (SecurityProtocol protocol : security) {
                 lines.add("listener." + protocol.name().toLowerCase(Locale.ROOT) + "="
@@ -163,6 +167,8 @@ public final class KafkaOptions implements LaunchedSystem {
             }
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
+            // Reference programs#printed-keys: `broker.tls.ca`, `quorum.tls.ca` | the paths of the PEM files with the
+            // certificates that clients must trust
             lines.add("broker.tls.ca="
                     + path(cluster.trustedCertificate().orElseThrow().pemPath()));
             if (security.stream()
@@ -173,11 +179,16 @@ public final class KafkaOptions implements LaunchedSystem {
         boolean hasUsers =
                 security.contains(SecurityProtocol.SASL_PLAINTEXT) || security.contains(SecurityProtocol.SASL_SSL);
         if (hasUsers && cluster.users().hasTokens()) {
+            // Reference programs#printed-keys: `oauth.token.url` | the URL at which clients fetch OAuth tokens. The
+            // Kafka tool kcat can fetch tokens only if it was built with this feature. The output of `kcat -V` then
+            // lists `oidc`
             lines.add("oauth.token.url=" + cluster.users().tokens().url());
         }
         return lines;
     }
 
+    // Reference programs#printed-keys: `user.shop.tls.certificate`, `user.shop.tls.key` | the paths of the PEM files
+    // with which the user `shop` logs in
     private static List<String> certificates(Cluster cluster) {
         List<String> lines = new ArrayList<>();
         for (String user : cluster.users().names()) {

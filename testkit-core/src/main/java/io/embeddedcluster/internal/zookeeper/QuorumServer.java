@@ -427,6 +427,8 @@ public final class QuorumServer {
             if (forwarder == null) {
                 return;
             }
+            // Reference zookeeper#reconfiguration: If a `reconfig` changes the role or leadership of the client's own
+            // server, the client never gets the answer. With ZooKeeper, the client sometimes gets it.
             if (mayChangeRole && isObserver() != wasObserver) {
                 // observed: ZooKeeper closes the connections without a reply, and accepts clients again in its new role
                 stopServing(forwarder, "other role");

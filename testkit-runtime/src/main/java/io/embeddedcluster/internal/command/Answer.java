@@ -28,6 +28,9 @@ public record Answer(String line, boolean isLast) {
         return e.getClass().getName().startsWith("io.embeddedcluster.");
     }
 
+    // Reference programs#commands: The answers are UTF-8, with forward slashes in paths, and with control characters
+    // escaped as in JSON. The program [hides secrets](reports.md#secrets) such as passwords in errors, and in the
+    // answers to `journal` and `findings`.
     private static Answer ok(String text) {
         return new Answer(text.isEmpty() ? "ok" : "ok " + Shown.answer(OneLine.of(text)), false);
     }

@@ -28,10 +28,14 @@ public final class CommandLoop {
     /** Adds {@code help} and {@code quit} to the commands of a cluster. */
     public CommandLoop(CommandTable commands) {
         this.commands = commands;
+        // Reference programs#general-commands: `help` | lists the commands
         commands.ask("help", 0, words -> String.join("; ", commands.usages().toList()));
+        // Reference programs#general-commands: `quit` | ends the program
         commands.ask(QUIT, 0, words -> "");
     }
 
+    // Reference programs#commands: A line that begins with `#` is a comment. The line ends and byte order marks of
+    // Windows are accepted.
     /** Executes one command. If it fails, the answer gives the reason. */
     public Answer obey(String line) {
         String command = line.strip();

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /** One execution of a test in any language. It gets the addresses of the clusters in its environment. Threading: the thread of the run. */
 final class CommandTrial implements ProgramExplorer.Execution {
 
+    // Reference programs#explorations: time limit | An exploration ends your test command after ten minutes. In a run
+    // with faults, it ends the command after five minutes plus twice the time of a run without faults, if this comes
+    // first. A long fault extends this time
     private static final Duration EXPLORED_LIMIT = Duration.ofMinutes(10);
     private static final Duration VISIBLE_LIMIT = Duration.ofDays(1);
 
@@ -31,6 +34,8 @@ final class CommandTrial implements ProgramExplorer.Execution {
     CommandTrial(LaunchedWorld launched, CommandOptions options) {
         this.launched = launched;
         this.options = options;
+        // Reference programs#explorations: the addresses in the environment of your test command | `REDIS_URL`,
+        // `RABBITMQ_URL` and `AMQP_URL` include the login
         this.addresses = Stream.concat(
                         launched.logins().stream(),
                         launched.openLinks(options.ofWorld.links, options.ofWorld.databases).stream())
@@ -53,6 +58,8 @@ final class CommandTrial implements ProgramExplorer.Execution {
         return launched.world();
     }
 
+    // Reference programs#explorations: how the testkit [judges a run](../explore-results.md) | It looks at the exit
+    // status of your test command, at the time until the command exits, and at the requests that the servers have seen
     @Override
     public void proceed() throws Throwable {
         if (options.application != null) {
@@ -116,6 +123,10 @@ final class CommandTrial implements ProgramExplorer.Execution {
         return options.application != null;
     }
 
+    // Reference programs#explorations: your test command starts the application itself, and the application crashes
+    // after a fault | The testkit sees only that the command has failed, which could also be a correct report of an
+    // error. So it reports no bug, and lists the run as [not judged](../explore-results.md#not-judged). To let the
+    // testkit see a crash, let it start the application: pass the start command with `--application`
     @Override
     public String withoutKills() {
         return "there is no --application; without it, a crash of the command also has no result";

@@ -22,14 +22,19 @@ final class EffectCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#checks-and-reports: `effect <list> <name>` | reports an [effect](../checks.md#effects) of
+        // the application. The name is the rest of the line
         commands.askWithText(LinePort.EFFECT_USAGE, 2, words -> {
             world.effects(words.get(0)).add(words.get(1));
             return "";
         });
+        // Reference programs#checks-and-reports: `effects <list>` | the number of effects in the list
         commands.ask(
                 "effects <list>",
                 1,
                 words -> Long.toString(world.effects(words.get(0)).count()));
+        // Reference programs#checks-and-reports: `check-effects <list> once\|at-least-once\|in-order <topic>... \|
+        // <queue>... \| effects=<list>` | an error unless each record, job or other effect has had its effect
         commands.askWithMore(
                 CHECK,
                 3,

@@ -62,6 +62,9 @@ final class ExploreOptions {
             description = "A fault that only some deployments have, such as read-only; repeatable.")
     private List<String> also = new ArrayList<>();
 
+    // Reference programs#explorations: your test command must succeed after every fault | Pass `--fail
+    // violation,deadline,unknown`. The program then exits with 1 not only for a bug (`violation` and `deadline`), but
+    // also for a run that it [could not judge](../explore-results.md#not-judged) (`unknown`)
     @Option(
             names = "--fail",
             paramLabel = "<results>",
@@ -70,6 +73,8 @@ final class ExploreOptions {
                     "What gives the status 1: some of violation, deadline, note, unknown and unexplored, or none; violation,deadline by default.")
     private @Nullable String fail;
 
+    // Reference programs#explorations: [servers that do not belong to the test](exploration.md#your-own-stores) | You
+    // need not name the servers behind `--link` and `--sql` in `--outside`
     @Option(
             names = "--outside",
             paramLabel = "<host:port,...>",
@@ -84,6 +89,8 @@ final class ExploreOptions {
             description = "File with accepted bugs; " + Explorer.ACCEPTED_FINDS + " by default, if it exists.")
     private @Nullable Path accepted;
 
+    // Reference programs#explorations: `--parallel` | This option has no effect if `--sql` adds a database. The run
+    // that reports a bug always takes place alone
     @Option(
             names = "--parallel",
             paramLabel = "<n>",

@@ -18,12 +18,16 @@ final class FaultCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#general-commands: `faults` | JSON: the active faults, and how often each of them has fired
         commands.ask(
                 "faults",
                 0,
                 words -> Json.of(
                         faults.active().stream().map(FaultCommands::parts).toList()));
+        // Reference programs#general-commands: `heal` | ends all faults
         commands.ask("heal", 0, words -> heal());
+        // Reference programs#general-commands: `storm <seed> <time>` | injects random faults for this time, and answers
+        // when the cluster has recovered
         commands.ask("storm <seed> <time>", 2, this::storm);
     }
 
@@ -34,6 +38,7 @@ final class FaultCommands {
         return parts;
     }
 
+    // Reference programs#commands: A [fault](../faults.md) lasts until you send `heal`.
     private String heal() {
         int healed = faults.active().size();
         faults.heal();

@@ -19,15 +19,23 @@ final class HistoryCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#checks-and-reports: `journal` | JSON: the last 1,000 events in the cluster
         commands.ask(
                 "journal",
                 0,
                 words -> Json.of(world.journal().last(JOURNAL_ENTRIES).stream()
                         .map(HistoryCommands::withoutSecrets)
                         .toList()));
+        // Reference programs#checks-and-reports: `check` | an error if the cluster has broken a promise, or if no
+        // client has written
         commands.ask("check", 0, words -> world.check().summary());
+        // Reference programs#checks-and-reports: `check-strictly` | also an error for losses and duplicates that the
+        // system allows. Needs `--history`
         commands.ask("check-strictly", 0, words -> checkStrictly());
+        // Reference programs#checks-and-reports: `findings` | JSON: what the history shows. Needs `--history`
         commands.ask("findings", 0, words -> Json.of(history().findings()));
+        // Reference programs#checks-and-reports: `report <file>` | writes a picture of the run as one HTML file, and
+        // answers with its path
         commands.askWithText("report <file>", 1, words -> report(Path.of(words.get(0))));
     }
 

@@ -66,6 +66,7 @@ public final class LaunchedWorld implements AutoCloseable {
      */
     public List<String> open(List<String> links, List<String> databases) {
         List<String> lines = openLinks(links, databases);
+        // Reference programs#printed-keys: `toxiproxy.url` | the URL of [the testkit's Toxiproxy server](toxiproxy.md)
         lines.add("toxiproxy.url=" + world().toxiproxyUrl());
         lines.add("seed=" + world().seed());
         return lines;
@@ -74,6 +75,8 @@ public final class LaunchedWorld implements AutoCloseable {
     /** As {@link #open}, but without the Toxiproxy server and the seed. */
     List<String> openLinks(List<String> links, List<String> databases) {
         List<String> lines = new ArrayList<>();
+        // Reference programs#printed-keys: `rabbitmq.http`, `rabbitmq.tls.ca` | the URL of RabbitMQ's management API,
+        // and the path of the PEM file with the certificate that clients must trust
         systems.forEach(system -> lines.addAll(system.lines()));
         for (String link : links) {
             String[] parts = link.split("=", 2);

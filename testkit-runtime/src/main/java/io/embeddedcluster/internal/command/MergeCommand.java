@@ -39,6 +39,9 @@ public final class MergeCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
+    // Reference programs#explorations: `merge`, which joins the results of the jobs that ran with `--shard` | It exits
+    // with 1 if there is a bug, if the result of a job is missing or repeated, or if no run with a fault could be
+    // judged. It demands such a run for each test command, for each `@ExploreTest`, and for the build as a whole
     @Override
     public Integer call() throws IOException {
 

@@ -24,29 +24,47 @@ final class NetworkFaultCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#network-faults: `link <name> <host:port>` | puts a proxy in front of any TCP service, as
+        // `--link` does, and answers with its address. Connect your application to the proxy, and use its name as a
+        // `<node>`
         commands.ask(
                 "link <name> <host:port>",
                 2,
                 words -> world.link(words.get(0), words.get(1)).address());
+        // Reference programs#network-faults: `split <node>... \| <node>...` | no data passes between the two groups.
+        // `client` can be in a group
         commands.askWithMore("split <node>... | <node>...", 3, this::split);
+        // Reference programs#network-faults: `isolate <node>` | no data passes between this node and all other nodes
         onNode(commands, "isolate", ClusterFaults::isolate);
+        // Reference programs#network-faults: `refuse-clients <node>` | the node refuses new connections of clients
         onNode(commands, "refuse-clients", (faults, node) -> faults.clients().refusedBy(node));
+        // Reference programs#network-faults: `ignore-clients <node>` | new connections of clients get no answer
         onNode(commands, "ignore-clients", (faults, node) -> faults.clients().ignoredBy(node));
+        // Reference programs#network-faults: `lag <node> <time>` | everything that is sent to the node arrives late
         commands.ask(
                 "lag <node> <time>",
                 2,
                 words -> inject(words.get(0), (faults, node) -> faults.lag(node, Quantities.time(words.get(1)))));
+        // Reference programs#network-faults: `cut <link>` | all data waits until the fault ends
         onLink(commands, "cut", LinkFaults::cut);
+        // Reference programs#network-faults: `black-hole <link>` | all data is lost, but connections stay open
         onLink(commands, "black-hole", LinkFaults::blackHole);
+        // Reference programs#network-faults: `silence <link>` | the open connections fall silent, and new connections
+        // work
         onLink(commands, "silence", LinkFaults::silence);
+        // Reference programs#network-faults: `reset-sender <link>` | only the end before the arrow gets a reset
         onLink(commands, "reset-sender", LinkFaults::resetSender);
+        // Reference programs#network-faults: `latency <link> <time>` | all data arrives late
         onLink(commands, "latency", "<time>", (link, word) -> link.latency(Quantities.time(word)));
+        // Reference programs#network-faults: `bandwidth <link> <bytes-per-second>` | the link is slow
         onLink(
                 commands,
                 "bandwidth",
                 "<bytes-per-second>",
                 (link, word) -> link.bandwidth(Quantities.whole("bytes-per-second", word, 1, Long.MAX_VALUE)));
+        // Reference programs#network-faults: `loss <link> <probability>` | some data is lost, and TCP sends it again
         onLink(commands, "loss", "<probability>", (link, word) -> link.loss(Quantities.number("probability", word)));
+        // Reference programs#network-faults: `reset <link>` | resets the open connections, once
         commands.ask("reset <link>", 1, words -> names.link(words.get(0)).reset() + " connections reset");
     }
 

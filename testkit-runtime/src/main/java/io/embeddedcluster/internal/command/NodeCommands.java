@@ -18,14 +18,25 @@ final class NodeCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#nodes: `status` | for each node: up, down or paused; and the number of active faults
         commands.ask("status", 0, words -> status());
+        // Reference programs#nodes: `kill <node>` | ends the node as `kill -9` does
         onNodeOrZone(commands, "kill", ClusterNode::kill, Zone::kill);
+        // Reference programs#nodes: `power-loss <node>` | ends the node, which loses the data that it has not synced to
+        // its disk
         onNode(commands, "power-loss", ClusterNode::powerLoss);
+        // Reference programs#nodes: `vanish <node>` | ends the node as a power loss does, but its connections stay open
+        // and silent
         onNode(commands, "vanish", ClusterNode::vanish);
+        // Reference programs#nodes: `shutdown <node>` | stops the node in order
         onNode(commands, "shutdown", ClusterNode::shutdown);
+        // Reference programs#nodes: `start <node>` | starts a stopped node
         onNodeOrZone(commands, "start", ClusterNode::start, Zone::start);
+        // Reference programs#nodes: `pause <node>` | freezes the node as SIGSTOP does
         onNodeOrZone(commands, "pause", ClusterNode::pause, Zone::pause);
+        // Reference programs#nodes: `resume <node>` | lets a paused node go on
         onNodeOrZone(commands, "resume", ClusterNode::resume, Zone::resume);
+        // Reference programs#nodes: `wipe <node>` | deletes the data of a stopped node
         onNode(commands, "wipe", ClusterNode::wipe);
     }
 

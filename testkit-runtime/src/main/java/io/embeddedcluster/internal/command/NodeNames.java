@@ -27,6 +27,7 @@ public final class NodeNames {
         this.world = world;
     }
 
+    // Reference programs#arguments-of-commands: `<node>` | the name of a server, such as `broker-1`
     ClusterNode node(String name) {
         return find(
                 "node",
@@ -36,6 +37,8 @@ public final class NodeNames {
                         .toList());
     }
 
+    // Reference programs#arguments-of-commands: `<node>`, for a whole zone | the name of the zone, as in `kill zone-a`.
+    // This works in `kill`, `start`, `pause`, `resume`, `split`, `isolate` and `lag`, and at either end of a `<link>`
     /** {@return the zone with this name; empty if the name does not begin as the name of a zone} */
     Optional<Zone> zone(String name) {
         if (!name.startsWith("zone-")) {
@@ -82,6 +85,8 @@ public final class NodeNames {
         return name.equals(clients.name()) ? clients : nodeOrZone(name);
     }
 
+    // Reference programs#arguments-of-commands: `<link>`, a network path | `client->broker-1` for one direction, or
+    // `client<->broker-1` for both directions
     /** {@return the link from one end to the other, or both links if the arrow has two heads} */
     LinkFaults link(String word) {
         Matcher link = LINK.matcher(word);

@@ -12,6 +12,7 @@ public final class Quantities {
 
     private Quantities() {}
 
+    // Reference programs#arguments-of-commands: `<time>` | a number with its unit, such as `80ms` or `2s`
     /** Parses a time with its unit, such as {@code 500ms}. Zero is not allowed. */
     public static Duration time(String word) {
         Matcher time = TIME.matcher(word);

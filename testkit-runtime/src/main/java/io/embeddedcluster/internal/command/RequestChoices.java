@@ -27,6 +27,8 @@ public record RequestChoices<S extends Triggered<S>>(Map<String, BiFunction<S, S
      */
     public static <S extends Triggered<S>> RequestChoices<S> withSubjects(
             Map<String, BiFunction<S, String, S>> subjects) {
+        // Reference programs#arguments-of-commands: `<choice>`, to limit how often a fault fires | `once`, `times=3` or
+        // `probability=0.1`
         Map<String, BiFunction<S, String, S>> all = new TreeMap<>(subjects);
         all.put("times", (requests, count) -> requests.times(Quantities.count("times", count, 1)));
         all.put("probability", (requests, value) -> requests.withProbability(Quantities.number("probability", value)));

@@ -30,16 +30,38 @@ public final class RequestFaultCommands {
 
     /** Adds the commands that every system has to the table. */
     public void addTo(CommandTable commands) {
+        // Reference programs#faults-of-requests: `drop-request <node> <request> [<choice>...]` | drops the request
+        // before the node sees it
         add(commands, "drop-request", RequestFaults::dropRequest);
+        // Reference programs#faults-of-requests: `hold-request <node> <request> [<choice>...]` | holds the request back
+        // until the fault ends
         add(commands, "hold-request", RequestFaults::hold);
+        // Reference programs#faults-of-requests: `lose-request <node> <request> [<choice>...]` | resets the connection,
+        // and does not serve the request
         add(commands, "lose-request", RequestFaults::loseRequest);
+        // Reference programs#faults-of-requests: `deliver-twice <node> <request> [<choice>...]` | serves the request
+        // twice
         add(commands, "deliver-twice", RequestFaults::deliverTwice);
+        // Reference programs#faults-of-requests: `drop-response <node> <request> [<choice>...]` | serves the request,
+        // but never answers it
         add(commands, "drop-response", RequestFaults::dropResponse);
+        // Reference programs#faults-of-requests: `lose-answer <node> <request> [<choice>...]` | serves the request, and
+        // resets the connection instead of answering
         add(commands, "lose-answer", RequestFaults::loseAnswer);
+        // Reference programs#faults-of-requests: `close-after <node> <request> [<choice>...]` | serves the request, and
+        // closes the connection instead of answering
         add(commands, "close-after", RequestFaults::closeAfter);
+        // Reference programs#faults-of-requests: `crash <node> <request> [<choice>...]` | kills the node instead of
+        // serving the request
         add(commands, "crash", RequestFaults::crash);
+        // Reference programs#faults-of-requests: `serve-and-crash <node> <request> [<choice>...]` | serves the request,
+        // and kills the node instead of answering
         add(commands, "serve-and-crash", RequestFaults::serveAndCrash);
+        // Reference programs#faults-of-requests: `delay-request <node> <request> <time> [<choice>...]` | serves the
+        // request after this time
         add(commands, "delay-request", "<time>", (chosen, word) -> chosen.delayRequest(Quantities.time(word)));
+        // Reference programs#faults-of-requests: `delay-response <node> <request> <time> [<choice>...]` | serves the
+        // request, and answers it after this time
         add(commands, "delay-response", "<time>", (chosen, word) -> chosen.delayResponse(Quantities.time(word)));
     }
 

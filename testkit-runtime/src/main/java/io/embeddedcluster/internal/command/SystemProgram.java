@@ -24,6 +24,13 @@ public final class SystemProgram {
 
     private SystemProgram() {}
 
+    // Reference programs#programs: Each system has its own jar: `testkit-standalone.jar` for Kafka and ZooKeeper,
+    // `testkit-redis-standalone.jar` for Redis, and so on.
+    // Reference programs#programs: In a Unix shell, run `./testkit-standalone.jar` directly, without `java -jar`. The
+    // first run then saves a class data sharing (CDS) archive, about 35 MB, in [the cache
+    // folder](operating-systems.md#files), and later runs start faster.
+    // Reference programs#programs: Inside each jar, `META-INF/NOTICE` lists the libraries that it contains, and
+    // `META-INF/licenses` has their licenses.
     /**
      * Runs the command, and exits with its status: 0 for success, 1 for a failure, 2 for wrong arguments.
      *

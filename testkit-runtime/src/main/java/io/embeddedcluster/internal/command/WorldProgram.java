@@ -32,6 +32,9 @@ public final class WorldProgram {
 
     private WorldProgram() {}
 
+    // Reference programs#programs: `testkit-all-standalone.jar` starts several systems at once. Only this program has
+    // the schema registry, and the option `--sql`, which puts a proxy that understands SQL in front of your database.
+    // Write no password into the URL of `--sql`.
     /** Runs the command, and exits with its status: 0 for success, 1 for a failure, 2 for wrong arguments. */
     public static void main(String... arguments) {
         System.exit(commandLine().execute(arguments));

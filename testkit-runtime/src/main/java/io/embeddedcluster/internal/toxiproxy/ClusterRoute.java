@@ -87,6 +87,8 @@ final class ClusterRoute implements Route {
                     : links.onSomeConnections(toxicity).add(toxic).mayNotFire();
         }
 
+        // Reference toxiproxy#toxics: a `timeout` or `limit_data` toxic is changed on a proxy in front of a node of the
+        // testkit | the connections continue | the toxic starts again, and connections that have lost data close
         @Override
         public void change(Toxic toxic, double toxicity) {
             remove();

@@ -53,6 +53,10 @@ final class ProxyToxic {
         Optional<Toxic> nextToxic = toxic(next);
         double share = Math.max(0, Math.min(1, nextToxicity));
         if (applied != null && nextToxic.map(Toxic::getClass).equals(toxic.map(Toxic::getClass))) {
+            // Reference toxiproxy#toxics: the server chooses again, by `toxicity`, which connections a toxic hits |
+            // when any toxic changes | when this toxic changes
+            // Reference toxiproxy#toxics: a toxic changes while it delays data | the new delay applies | the data
+            // arrives at once
             applied.change(nextToxic.orElseThrow(), share);
         } else {
             remove();
@@ -71,6 +75,7 @@ final class ProxyToxic {
         return merged;
     }
 
+    // Reference toxiproxy#the-http-api: invalid attributes of a toxic | accepted | refused
     private Optional<Toxic> toxic(Map<String, Long> values) {
         try {
             return type.toxic(attribute -> values.getOrDefault(attribute, 0L));

@@ -13,6 +13,8 @@ import java.util.function.ToLongFunction;
  * @spec https://github.com/Shopify/toxiproxy#toxics Toxiproxy: toxics
  */
 enum ToxicType {
+    // Reference toxiproxy#toxics: a `latency` toxic whose `jitter` exceeds its latency | some data has no delay | the
+    // delays are spread evenly, from 0 upward
     /** Times in milliseconds. If the jitter is greater than the latency, the minimum delay is zero. */
     LATENCY("latency jitter") {
         @Override
@@ -43,6 +45,8 @@ enum ToxicType {
         }
     },
 
+    // Reference toxiproxy#toxics: a `timeout` with a `toxicity` below 1 is removed | all connections close | the
+    // disturbed connections close
     /** Stops all data, and closes the connection after this number of milliseconds. With 0, the connection stays open. */
     TIMEOUT("timeout") {
         @Override
@@ -51,6 +55,9 @@ enum ToxicType {
         }
     },
 
+    // Reference toxiproxy#toxics: `reset_peer` on open connections | closes them | resets them
+    // Reference toxiproxy#toxics: a `reset_peer` toxic is changed or removed before its timeout | the API request waits
+    // until the reset has happened | the connections are reset at once
     /** A timeout in milliseconds. */
     RESET_PEER("timeout") {
         @Override

@@ -79,6 +79,7 @@ final class ToxiproxyApi implements HttpEndpoint.Handler {
         }
     }
 
+    // Reference toxiproxy#the-http-api: `/metrics`, `X-Toxiproxy-Request-Id` | exist | are missing
     private Response answer(Request request, List<String> path) {
         String shape = path.get(0) + (path.size() > 2 ? "/*/" + path.get(2) : "/*".repeat(path.size() - 1));
         boolean isGet = request.method().equals("GET");
@@ -253,6 +254,8 @@ final class ToxiproxyApi implements HttpEndpoint.Handler {
         return new Response(status, Optional.of(error(status, text).toString()));
     }
 
+    // Reference toxiproxy#the-http-api: the body of an error response | Go's error text, or no body | always JSON with
+    // the field `error`, which toxiproxy-java needs
     private static JsonObject error(int status, String text) {
         JsonObject json = new JsonObject();
         json.addProperty("error", text);

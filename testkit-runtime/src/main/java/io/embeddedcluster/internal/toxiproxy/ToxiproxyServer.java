@@ -24,6 +24,7 @@ public final class ToxiproxyServer implements AutoCloseable {
     private final ToxiproxyApi api;
     private final HttpEndpoint endpoint;
 
+    // Reference toxiproxy#toxics: random numbers | differ in each run | are the same in each run with the same seed
     /** Starts a server without proxies. */
     public ToxiproxyServer(long seed) {
         this(new RandomStreams(seed), route -> route);

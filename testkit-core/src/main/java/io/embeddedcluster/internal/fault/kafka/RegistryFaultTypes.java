@@ -24,11 +24,24 @@ import java.util.List;
 /** The faults at the requests to a schema registry. Its outages replace the common outages, and spare the brokers, so a consumer still gets its records. */
 record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
 
+    // Reference schema-registry#retries-of-the-clients: up to 7.5.7, 7.6.4, 7.7.2 and 7.8.1 | nothing. One failed
+    // request fails the record
+    // Reference schema-registry#retries-of-the-clients: 7.5.8, 7.6.5, 7.7.3, 7.8.2, 7.9.0 and 7.9.1 | the statuses 408,
+    // 429, 500, 502, 503 and 504
+    // Reference schema-registry#retries-of-the-clients: all later releases | the statuses 408, 429, 500, 502, 503 and
+    // 504, and each I/O error
+    // Reference schema-registry#retries-of-the-clients: A release with retries makes three of them by default, within 7
+    // s in all.
     /** Confluent's clients repeat a failed request for up to seven seconds. */
     private static final Duration BEYOND_RETRIES = Duration.ofSeconds(10);
 
     private static final Duration SHORT = Duration.ofMillis(500);
 
+    // Reference schema-registry#explorations: Some outages hit the registry and the brokers together: each
+    // `very-long-outage`, each outage that begins at a request to a broker, and each outage that begins while the
+    // application is idle (the moment `IDLE_TIME`).
+    // Reference schema-registry#explorations: A Spring context that has already run a test may have cached its schemas,
+    // so that it no longer asks the registry. The exploration then starts a new context for each fault that it tries.
     List<FaultType> all() {
         return List.of(
                 outage("outage", 1, "ten seconds", BEYOND_RETRIES).with(SUITS_COLD_CACHE),
@@ -41,6 +54,12 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
                 loss());
     }
 
+    // Reference schema-registry#faults-by-name: `short-outage`, `outage`, `long-outage` | the registry refuses its
+    // clients for 0.5 s, 10 s or 150 s. The brokers keep working
+    // Reference schema-registry#explorations: If a new schema version appears in the middle of a batch of records,
+    // Kafka's consumer swallows two errors of the deserializer before your code sees an error. If the registry's client
+    // also retries, an `outage` of 10 s can be over by then. Only `long-outage`, which lasts 150 s, then shows how your
+    // code handles the error.
     private FaultType outage(String name, int rank, String words, Duration length) {
         return FaultType.before(name, rank, "{node} was out of reach for " + words, RegistryRequests::isOfRegistry)
                 .decides(new Verdict.Drop())
@@ -54,6 +73,8 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
         context.keep(List.of(refusal), length);
     }
 
+    // Reference schema-registry#faults-by-name: `outage-of-answers` | all answers of the registry are lost for 150 s.
+    // The brokers keep working
     private FaultType silence() {
         return FaultType.before(
                         "outage-of-answers",
@@ -65,6 +86,11 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
                         context.keep(List.of(clients.from(context.node()).blackHole()), LongFaults.OUTAGE));
     }
 
+    // Reference schema-registry#faults-by-name: `answer-503`, `answer-429` | the registry answers one request with this
+    // status. If the client retries, your application notices nothing
+    // Reference schema-registry#retries-of-the-clients: After the status 429, the Java serializers throw a
+    // `ThrottlingQuotaExceededException` without a cause. The releases up to 7.5.5, 7.6.2 and 7.7.0 throw an
+    // `InvalidConfigurationException` for 408 and 429 instead.
     private static FaultType refusal(int status, int rank, String words) {
         return FaultType.before(
                         "answer-" + status,
@@ -75,6 +101,15 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
                 .with(LEAVES_NO_TRACE, NEEDS_NO_RECONNECT, SPARES_INPUT);
     }
 
+    // Reference schema-registry#faults-by-name: `lose-data`, at `GET SCHEMA` | all schemas are deleted permanently, so
+    // their ids get 40403. Later schemas get new ids
+    // Reference schema-registry#explorations: The fault `lose-data` deletes all schemas, so even a correct application
+    // can fail its test. The exploration therefore reports a bug only if the application keeps asking for a deleted
+    // schema, and writes and commits nothing meanwhile. So it does not notice a stuck consumer with
+    // `enable.auto.commit=true`, which keeps committing.
+    // Reference schema-registry#explorations: After `lose-data`, the exploration can also miss a stuck consumer that
+    // asks again without any pause. Such a consumer keeps the exploration from [skipping idle
+    // time](exploration.md#slower-modes), so the run can end before it has shown that the consumer is stuck.
     private FaultType loss() {
         return FaultType.before(
                         "lose-data",

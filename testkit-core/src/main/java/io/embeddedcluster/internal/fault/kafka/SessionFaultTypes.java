@@ -25,6 +25,10 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
 
     List<FaultType> all() {
         String expired = "the session expired";
+        // Reference zookeeper#faults-by-name: a read or a write of a znode | `expire-session-before` | the client's
+        // session expires just before the server handles the request
+        // Reference zookeeper#faults-by-name: a write of a znode | `expire-session-after` | the client's session
+        // expires just after the server has handled the request
         List<FaultType> all = new ArrayList<>(List.of(
                 FaultType.after("expire-session-after", 3, expired, KafkaTraffic.ZNODE_WRITES::contains)
                         .decides(new Verdict.Drop())
@@ -41,6 +45,11 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                         .with(FaultType.Trait.NEEDS_NO_REQUEST)
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))));
+        // Reference zookeeper#faults-by-name: a write to another system, an HTTP call, or an effect that the
+        // application reports | `expire-sessions` | all ZooKeeper sessions with ephemeral znodes expire, so your
+        // application loses its lock or its leadership in the middle of its work. The testkit delays the request or
+        // effect: first by up to 3 s, so that the clients can learn of the expiry, and then until another client has
+        // taken over and done some work. The fault exists only in a cluster without brokers
         if (!hasBrokers) {
             all.add(FaultType.before("expire-sessions", 3, "the sessions with ephemeral znodes expired", any -> true)
                     .with(FaultType.Trait.AT_OTHER_SYSTEMS)

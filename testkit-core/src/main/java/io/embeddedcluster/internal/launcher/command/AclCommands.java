@@ -14,9 +14,12 @@ final class AclCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#users-of-kafka: `acls <user>` | the rights of the user
         commands.ask(
                 "acls <user>", 1, words -> String.join("; ", cluster.users().acls(words.get(0))));
+        // Reference programs#users-of-kafka: `grant <user> <acl>` | adds a right, as in `grant shop read topic orders`
         onAcl(commands, "grant", (user, acl) -> cluster.users().grant(user, acl));
+        // Reference programs#users-of-kafka: `revoke <user> <acl>` | takes the right away
         onAcl(commands, "revoke", (user, acl) -> cluster.users().revoke(user, acl));
     }
 

@@ -25,6 +25,9 @@ final class ClusterRequests {
     private static final String EVERY_BROKER = "every-broker";
     private static final String EVERY_QUORUM_NODE = "every-quorum-node";
 
+    // Reference programs#arguments-of-commands: `<choice>`, to limit which requests of Kafka or ZooKeeper a fault hits
+    // | `topic=`, `partition=orders-0`, `group=`, `client-id=`, `transactional-id=`, `path=` or `session=`, as in
+    // `drop-response every-broker produce topic=orders once`
     private static final RequestChoices<KafkaRequestFaults> KAFKA = RequestChoices.withSubjects(Map.of(
             "client-id", KafkaRequestFaults::clientId,
             "topic", KafkaRequestFaults::topic,
@@ -49,9 +52,13 @@ final class ClusterRequests {
     void addTo(CommandTable commands) {
         RequestFaultCommands verbs = new RequestFaultCommands(this::select);
         verbs.addTo(commands);
+        // Reference programs#kafka: `answer <node> <request> <error> [<choice>...]` | answers the request with this
+        // error. The node can also be a ZooKeeper server
         verbs.add(commands, "answer", "<error>", ClusterRequests::answer);
     }
 
+    // Reference programs#arguments-of-commands: `<node>`, in a command for requests such as `lose-answer` | the name of
+    // a server, or `every-broker` or `every-quorum-node`
     private RequestFaults<?> select(String node, String request, List<String> choices) {
         if (node.equals(EVERY_BROKER)) {
             return kafka(request, choices, faults.onEveryBroker()::request);

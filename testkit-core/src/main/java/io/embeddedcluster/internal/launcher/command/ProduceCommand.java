@@ -25,6 +25,8 @@ final class ProduceCommand {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#kafka: `produce <topic> <value>` | writes a record, and answers with its partition and
+        // offset. The value is the rest of the line
         commands.askWithText("produce <topic> <value>", 2, this::produce);
     }
 

@@ -21,10 +21,15 @@ final class SessionCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#zookeeper: `sessions` | the sessions of ZooKeeper clients, and their servers
         commands.ask("sessions", 0, words -> sessions());
+        // Reference programs#zookeeper: `expire <session>` | ends the session
         onSession(commands, "expire", Session::expire);
+        // Reference programs#zookeeper: `disconnect <session>` | resets the connection of the client
         onSession(commands, "disconnect", Session::disconnect);
+        // Reference programs#zookeeper: `hold <session>` | cuts the client off from all servers
         onSession(commands, "hold", Session::hold);
+        // Reference programs#zookeeper: `move <session> <quorum-node>` | makes the client connect to this server
         commands.order("move <session> <quorum-node>", 2, this::move);
     }
 

@@ -17,7 +17,10 @@ final class TokenCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#users-of-kafka: `token <user> [<time>]` | an OAuth token that lives this long, one hour by
+        // default
         commands.askWithMore(USAGE, 1, this::token);
+        // Reference programs#users-of-kafka: `expired-token <user>` | an OAuth token that expired a day ago
         commands.ask(
                 "expired-token <user>", 1, words -> cluster.users().tokens().expired(words.get(0)));
     }

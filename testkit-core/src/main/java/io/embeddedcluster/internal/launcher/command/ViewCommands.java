@@ -24,17 +24,28 @@ final class ViewCommands {
     }
 
     void addTo(CommandTable commands) {
+        // Reference programs#kafka: `leader <topic> <partition>` | the broker that leads the partition
         commands.ask("leader <topic> <partition>", 2, this::leader);
+        // Reference programs#kafka: `controller` | the broker that is the controller
         commands.ask("controller", 0, words -> cluster.controller().name());
+        // Reference programs#zookeeper: `quorum-leader` | the ZooKeeper server that leads the others
         commands.ask("quorum-leader", 0, words -> cluster.quorumLeader().name());
+        // Reference programs#kafka: `coordinator <group>` | the broker that coordinates the group
         commands.ask(
                 "coordinator <group>",
                 1,
                 words -> cluster.coordinatorOf(words.get(0)).name());
+        // Reference programs#kafka: `topic <name>` | JSON: leaders, in-sync replicas, ends of logs
         commands.ask("topic <name>", 1, words -> Json.of(cluster.topic(words.get(0))));
+        // Reference programs#kafka: `group <id>` | JSON: state, members, offsets, lag
         commands.ask("group <id>", 1, words -> Json.of(cluster.group(words.get(0))));
+        // Reference programs#kafka: `share-group <id>` | JSON: members, start offsets, lag, and which member holds
+        // which records
         commands.ask("share-group <id>", 1, words -> Json.of(parts(cluster.shareGroup(words.get(0)))));
+        // Reference programs#kafka: `records <topic>` | JSON: the records that a `read_committed` consumer gets, read
+        // from the log
         commands.ask("records <topic>", 1, words -> json(words.get(0), cluster.records(words.get(0))));
+        // Reference programs#kafka: `all-records <topic>` | JSON: also the records of aborted and open transactions
         commands.ask("all-records <topic>", 1, words -> json(words.get(0), cluster.allRecords(words.get(0))));
     }
 

@@ -44,6 +44,8 @@ public final class QuorumConfig {
     /** The setting with the name of a SASL super user. For further super users, a dot and any text can follow. */
     private static final String SUPER_USER = "superUser";
 
+    // Reference zookeeper#security: authentication providers | any class | only `digest` with SHA-1, `ip` and `sasl`.
+    // The cluster refuses to start with another provider
     private static final String SASL_PROVIDER = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider";
 
     private static final SortedMap<String, ConfigDefinition> DEFINITIONS = define();
@@ -95,6 +97,8 @@ public final class QuorumConfig {
             throw new IllegalArgumentException("SASL is required, but it has no users (expected: user_NAME, or "
                     + PROVIDER_PREFIX + "1=" + SASL_PROVIDER + ")");
         }
+        // Reference zookeeper#security: the config `superUser` | has no effect if SASL is off | needs SASL. Otherwise
+        // the cluster refuses to start
         if (!config.superUsers().isEmpty() && !config.isSaslKnown()) {
             throw new IllegalArgumentException(
                     SUPER_USER + ": " + config.superUsers() + ", but SASL has no users (expected: user_NAME)");
@@ -187,6 +191,8 @@ public final class QuorumConfig {
         return values.booleanValue("DigestAuthenticationProvider.enabled");
     }
 
+    // Reference zookeeper#security: a SASL login with a password | works only if you also turn off the FIPS mode, with
+    // `fips-mode=false` | works as soon as `quorumConfig` declares a user, as in `user_alice=secret`
     /** ZooKeeper needs a provider for SASL. Here, a user is enough. */
     private boolean isSaslKnown() {
         return !saslUsers.isEmpty()
@@ -208,6 +214,7 @@ public final class QuorumConfig {
                 : Set.of();
     }
 
+    // Reference zookeeper#security: TLS | needs key stores | needs only `client.portUnification`
     /** {@return whether the client port accepts both TLS and plaintext} */
     public boolean portUnification() {
         return values.booleanValue("client.portUnification");
@@ -259,6 +266,8 @@ public final class QuorumConfig {
         return values.booleanValue("readonlymode.enabled");
     }
 
+    // Reference zookeeper#configs-and-limits: `localSessionsEnabled` | all sessions begin as local sessions | only the
+    // sessions of read-only servers are local, so no client gets EPHEMERAL_ON_LOCAL_SESSION
     /** {@return whether a server may have local sessions; here it has them only in read-only mode} */
     public boolean localSessions() {
         return values.booleanValue("localSessionsEnabled");

@@ -91,6 +91,8 @@ public record EnsembleMember(
                 || server.get(0).isBlank()) {
             throw new IllegalArgumentException("server address " + text);
         }
+        // Reference zookeeper#reconfiguration: Our servers need no ports to talk to each other. A `reconfig` may name
+        // other quorum and election ports, but they have no effect.
         int peerPort = port(server.get(1));
         int electionPort = port(server.get(2));
         if (peerPort == electionPort) {
@@ -142,6 +144,8 @@ public record EnsembleMember(
         return address.substring(address.lastIndexOf(':'));
     }
 
+    // Reference zookeeper#reconfiguration: Our servers compare host names as text when they check that no two servers
+    // have the same address.
     /**
      * Returns whether both servers have the same address. As in ZooKeeper, loopback and wildcard addresses are ignored, and
      * names are compared as text.

@@ -39,6 +39,9 @@ public final class ReconfigHandler implements WriteHandler<ReconfigRequest> {
             return new Plan(error, null, false);
         }
 
+        // Reference zookeeper#reconfiguration: Our servers first check a `reconfig` as ZooKeeper does. They then answer
+        // BAD_ARGUMENTS for what they do not support: a changed or missing client port, several addresses, TLS ports,
+        // IPv6, groups, weights, and server ids outside of 1 to 254.
         private static Plan beyondOwnLimits(@Nullable EnsembleConfig config) {
             return new Plan(ZkErrorCode.BAD_ARGUMENTS, config, true);
         }
@@ -156,6 +159,8 @@ public final class ReconfigHandler implements WriteHandler<ReconfigRequest> {
                         .toList();
     }
 
+    // Reference zookeeper#reconfiguration: Each server always keeps its client port. If a server joins with another
+    // client port than its own, the server does not open this port.
     private static boolean movesPort(EnsembleConfig present, EnsembleConfig next) {
         return next.members().values().stream().anyMatch(member -> {
             EnsembleMember before = present.member(member.id());

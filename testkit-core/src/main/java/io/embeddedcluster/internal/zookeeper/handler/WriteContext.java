@@ -24,6 +24,8 @@ public record WriteContext(
         return transaction.tree().find(path);
     }
 
+    // Reference zookeeper#stricter-or-more-robust: a write just after a change of the ACL | up to 3.9.6, the old ACL
+    // can apply | the new ACL applies
     boolean permits(List<Acl> acl, int permission) {
         return rules.skipAcl() || Acls.permits(acl, permission, ids);
     }

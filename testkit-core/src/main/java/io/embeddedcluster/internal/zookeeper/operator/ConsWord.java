@@ -3,6 +3,7 @@ package io.embeddedcluster.internal.zookeeper.operator;
 /** Answers {@code cons}: all connections, each with its session and its last operation. */
 final class ConsWord implements FourLetterWord {
 
+    // Reference zookeeper#four-letter-commands: `cons` and `stat` list the oldest connection first.
     @Override
     public void answer(ServerView server, StringBuilder out) {
         for (ConnectionView connection : server.connections()) {

@@ -21,6 +21,7 @@ final class DumpWord implements FourLetterWord {
     /** The date format of {@code java.util.Date}, which ZooKeeper uses. */
     private static final String DATE_PATTERN = "EEE MMM dd HH:mm:ss zzz yyyy";
 
+    // Reference zookeeper#four-letter-commands: `dump` sorts its lines.
     @Override
     public void answer(ServerView server, StringBuilder out) {
         out.append("SessionTracker dump:\n");

@@ -31,6 +31,8 @@ final class MntrWord implements FourLetterWord {
         return state + " - broadcast";
     }
 
+    // Reference zookeeper#four-letter-commands: `mntr` lacks the counters for the request pipeline, for elections and
+    // for the disk, and reports 0 for TLS.
     /** One long method, because the order of the lines is the format. */
     private static void gauges(ServerView server, Figures figures) {
         ServerStatistics statistics = server.statistics();

@@ -124,6 +124,10 @@ public final class ZkLeader {
         return isAccepted;
     }
 
+    // Reference zookeeper#stricter-or-more-robust: a client has moved to another server, but still uses its old
+    // connection | pings on the old connection keep the session alive. The old server still answers an empty `multi`,
+    // and a `sync` if it is a follower | these pings do not keep the session alive. An empty `multi` or a `sync` closes
+    // the old connection
     /** Called when a server reports the activity of sessions. Sessions that have moved away from this server are ignored. */
     public void touched(long forwarderId, List<PeerMessage.Touch> touches) {
         long now = host.clock().nanos();
@@ -153,6 +157,8 @@ public final class ZkLeader {
         }
     }
 
+    // Reference zookeeper#stricter-or-more-robust: a client reconnects with a shorter session timeout | the old, longer
+    // timeout can still apply | the new, shorter timeout applies
     private void connected(long id, WriteResult result) {
         ServerSession session = result.error().isOk() ? state.sessions().find(id) : null;
         if (session != null && !closing.contains(id)) {

@@ -112,6 +112,8 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         limitSlowReader();
     }
 
+    // Reference zookeeper#configs-and-limits: a client does not read its answers | the answers pile up in the server |
+    // the server stops handling the requests of this client until it reads
     /** Stops reading from a client that sends requests but does not read the replies, until it has read them. */
     private void limitSlowReader() {
         boolean isSlow = !gate.isWritable() && decoder.availableBytes() >= Stream.MAX_WRITABLE_BACKLOG_BYTES;
@@ -235,6 +237,8 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         writingBytes += bytes;
     }
 
+    // Reference zookeeper#configs-and-limits: `globalOutstandingLimit` counts | the requests of all clients | the
+    // requests of each connection separately, so a fault that hits one client does not slow the other clients
     /** Stops reading while too many requests have no reply, until half of them have one. Long writes stop it too, until they are applied. */
     void limitRequests() {
         int limit = config.maxOutstanding();

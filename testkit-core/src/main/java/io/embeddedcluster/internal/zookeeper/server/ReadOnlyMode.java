@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>As in ZooKeeper, the sessions of this mode are local: they need {@code localSessionsEnabled}, and other servers do not
- * know them. A client gets a new session when it connects to a server that serves writes. The grace period is two election
- * timeouts, but at least one tick; in ZooKeeper it is one tick, but at least two seconds. Threading: the node's event loop.
+ * know them. A client gets a new session when it connects to a server that serves writes.
+ * Threading: the node's event loop.
  *
  * @spec https://zookeeper.apache.org/doc/r3.9.4/zookeeperAdmin.html#Experimental+Options%2FFeatures readonlymode.enabled
  */
@@ -44,6 +44,8 @@ public final class ReadOnlyMode {
         this.service = service;
         this.state = state;
         this.connections = connections;
+        // Reference zookeeper#configs-and-limits: a server without a leader enters read-only mode after | one
+        // `tickTime`, but at least 2 s | two election timeouts, but at least one `tickTime`
         Duration elections = spec.raft().electionTimeoutMax().multipliedBy(2);
         Duration tick = spec.config().tick();
         this.grace = elections.compareTo(tick) > 0 ? elections : tick;

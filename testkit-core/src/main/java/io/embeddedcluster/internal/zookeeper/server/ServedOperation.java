@@ -220,6 +220,10 @@ final class ServedOperation extends ClientPassage {
         }
     }
 
+    // Reference zookeeper#stricter-or-more-robust: the path null in delete, sync or addWatch | succeeds |
+    // MARSHALLING_ERROR
+    // Reference zookeeper#stricter-or-more-robust: a malformed write or `reconfig` at a follower | the ensemble commits
+    // nothing more | MARSHALLING_ERROR
     /** Answers a request with a malformed body. As in ZooKeeper, a malformed multi still takes a zxid. */
     private void refuseMalformed(JuteFormatException malformed) {
         server.host()

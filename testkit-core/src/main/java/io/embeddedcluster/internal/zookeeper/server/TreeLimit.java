@@ -42,6 +42,8 @@ public final class TreeLimit {
         this.limitBytes = HeapShare.ofAllNodes() / serverCount;
     }
 
+    // Reference zookeeper#configs-and-limits: the znodes fill the heap | the server dies | [a write that adds data gets
+    // QUOTA_EXCEEDED](limits.md#zookeeper)
     /** {@return whether the tree is full, and the request would make it larger} */
     boolean refuses(ZkRequest request, ZnodeTree tree) {
         if ((long) ZNODE_BYTES * tree.size() + COPY_COUNT * tree.contentBytes() < limitBytes || !adds(request, tree)) {

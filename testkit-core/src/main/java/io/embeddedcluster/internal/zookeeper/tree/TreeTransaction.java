@@ -48,6 +48,9 @@ public final class TreeTransaction {
         return tree;
     }
 
+    // Reference zookeeper#stricter-or-more-robust: concurrent creations of sequential znodes, after the counter has
+    // reached 2147483647 | the numbers continue at -2147483648 | the creations get NODE_EXISTS, except within one
+    // `multi`
     /**
      * {@return the number for the next sequential child}
      *
@@ -160,6 +163,8 @@ public final class TreeTransaction {
         return node;
     }
 
+    // Reference zookeeper#stricter-or-more-robust: hard quotas | can miss some acknowledged writes when they count the
+    // usage | count each acknowledged write
     /**
      * Returns the quota limit that a change would exceed, or null.
      *
@@ -197,6 +202,9 @@ public final class TreeTransaction {
         }
     }
 
+    // Reference zookeeper#stricter-or-more-robust: a client writes invalid data into `zookeeper_stats`, the znode with
+    // the usage of a quota | the server stops | the server no longer counts this usage. With `enforceQuota`, the writes
+    // that the quota limits get MARSHALLING_ERROR
     private void updateUsage(String path, long bytes, long count) {
         String subtree = tree.quotas().subtreeAround(path);
         Znode stats = subtree == null ? null : tree.find(Quotas.statsOf(subtree));

@@ -4,6 +4,8 @@ import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.host.HeapShare;
 import java.util.function.Consumer;
 
+// Reference zookeeper#configs-and-limits: the watches fill the heap | the server dies | [a request for a further watch
+// gets QUOTA_EXCEEDED](limits.md#zookeeper)
 /** Keeps the watches of clients from filling the heap, which the servers share with the test. ZooKeeper has no such limit. */
 public final class WatchLimit {
 

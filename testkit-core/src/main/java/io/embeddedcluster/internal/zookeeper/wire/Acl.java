@@ -18,6 +18,7 @@ public record Acl(int perms, String scheme, String id) {
     /** The smallest number of bytes of an entry. */
     static final int MIN_BYTES = 3 * Integer.BYTES;
 
+    // Reference zookeeper#stricter-or-more-robust: an ACL with the id null | MARSHALLING_ERROR | INVALID_ACL
     /** Reads an entry. A null string is read as an empty one, which is no valid scheme or id. */
     public static Acl read(JuteReader in) {
         return new Acl(

@@ -82,6 +82,8 @@ public final class ProgramEntry implements ProgramExplorer {
             out.flush();
             Optional<String> complaint = explored.complaint(spec.failures());
             complaint.ifPresent(text -> text.lines().forEach(err::println));
+            // Reference programs#explorations: the last line that the program prints | It begins with `Result:`, and
+            // goes to the standard error stream
             err.println(summary.lastLine() + (runs.isInterrupted() ? " The exploration was interrupted." : ""));
             err.flush();
             return !runs.hasFailed()

@@ -46,6 +46,8 @@ final class ProgramRunner implements Runner, AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(this::interrupt, "testkit-close"));
     }
 
+    // Reference programs#explorations: you press Ctrl-C | The program still prints the summary of the runs so far, and
+    // writes its files
     /** An exploration ends at a run that has not taken place. */
     private void interrupt() {
         interruption.complete(Outcome.NOT_BEGUN);

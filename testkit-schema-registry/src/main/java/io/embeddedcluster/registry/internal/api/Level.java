@@ -6,6 +6,8 @@ import io.embeddedcluster.registry.internal.store.Version;
 import java.util.ArrayList;
 import java.util.List;
 
+// Reference schema-registry#compatibility: The registry supports all seven compatibility levels for Avro, Protobuf and
+// JSON Schema.
 /** Says which versions of a subject must be able to read the data of which other versions. */
 public enum Level {
     NONE,
@@ -33,8 +35,11 @@ public enum Level {
      * @param earlier the versions to compare it with
      */
     List<String> obstacles(String type, ParsedSchema candidate, List<Version> earlier, Resolver resolver) {
+        // Reference schema-registry#compatibility: To register a refused version anyway, set the compatibility level of
+        // the subject to `NONE`.
         List<Version> compared = this == NONE ? List.of() : earlier;
         List<String> obstacles = new ArrayList<>();
+        // Reference schema-registry#compatibility: A new version in another schema language is incompatible.
         for (Version version : compared) {
             if (version.content().type().equals(type)) {
                 compare(candidate, version, resolver.parse(version.content()), obstacles);

@@ -60,13 +60,22 @@ public final class Routes {
         Settings settings = new Settings(subjects, defaultLevel);
         addReads(new Reads(subjects));
         Registrations registrations = new Registrations(subjects, settings);
+        // Reference schema-registry#moments-and-routes: `REGISTER of subject orders-value` | `POST
+        // /subjects/{subject}/versions`
         add("POST subjects/:subject/versions", REGISTER, registrations::register);
+        // Reference schema-registry#moments-and-routes: `LOOK UP of subject …` | `POST /subjects/{subject}`
         add("POST subjects/:subject", LOOK_UP, registrations::lookUp);
+        // Reference schema-registry#moments-and-routes: `CHECK COMPATIBILITY of subject …` | `POST
+        // /compatibility/subjects/{subject}/versions`, `…/{version}`
         add("POST compatibility/subjects/:subject/versions", CHECK_COMPATIBILITY, registrations::checkSubject);
         add("POST compatibility/subjects/:subject/versions/:version", CHECK_COMPATIBILITY, registrations::checkVersion);
         deletions = new Deletions(subjects, settings);
+        // Reference schema-registry#moments-and-routes: `DELETE SCHEMA of subject …` | `DELETE /subjects/{subject}`,
+        // `…/versions/{version}`
         add("DELETE subjects/:subject", DELETE_SCHEMA, deletions::deleteSubject);
         add("DELETE subjects/:subject/versions/:version", DELETE_SCHEMA, deletions::deleteVersion);
+        // Reference schema-registry#moments-and-routes: `GET CONFIG`, `SET CONFIG` | `GET`, `PUT` and `DELETE` of
+        // `/config` and `/mode`, with or without a subject
         for (String owner : List.of("", "/:subject")) {
             add("GET config" + owner, GET_CONFIG, settings::showConfig);
             add("PUT config" + owner, SET_CONFIG, settings::setConfig);
@@ -78,12 +87,19 @@ public final class Routes {
     }
 
     private void addReads(Reads reads) {
+        // Reference schema-registry#moments-and-routes: `LIST` | `GET /`, `/contexts`, `/subjects`,
+        // `/subjects/{subject}/versions`, `…/{version}/referencedby`, `/schemas`, `/schemas/types`,
+        // `/schemas/ids/{id}/subjects`, `…/versions`
         add("GET", LIST, call -> Outcome.of(Map.of()));
         add("GET contexts", LIST, call -> Outcome.of(call.request().page(Stream.of("."))));
         // No route writes an association. Without one, a serializer takes the name of its topic.
+        // Reference schema-registry#moments-and-routes: `GET ASSOCIATIONS` | `GET
+        // /associations/resources/{namespace}/{topic}`, which always returns an empty list
         add("GET associations/resources/:namespace/:topic", GET_ASSOCIATIONS, call -> Outcome.of(List.of()));
         add("GET schemas", LIST, reads::schemas);
         add("GET schemas/types", LIST, call -> Outcome.of(Parsers.TYPES));
+        // Reference schema-registry#moments-and-routes: `GET SCHEMA` | `GET /schemas/ids/{id}`, `…/schema`,
+        // `/schemas/guids/{guid}`
         add("GET schemas/ids/:id", GET_SCHEMA, reads::byId);
         add("GET schemas/ids/:id/schema", GET_SCHEMA, reads::textById);
         add("GET schemas/ids/:id/subjects", LIST, reads::subjectsOfId);
@@ -91,6 +107,8 @@ public final class Routes {
         add("GET schemas/guids/:guid", GET_SCHEMA, reads::byGuid);
         add("GET subjects", LIST, reads::subjectNames);
         add("GET subjects/:subject/versions", LIST, reads::versionNumbers);
+        // Reference schema-registry#moments-and-routes: `GET VERSION of subject …` | `GET
+        // /subjects/{subject}/versions/{version}`, `…/schema`, `/subjects/{subject}/metadata`
         add("GET subjects/:subject/versions/:version", GET_VERSION, reads::version);
         add("GET subjects/:subject/versions/:version/schema", GET_VERSION, reads::textOfVersion);
         add("GET subjects/:subject/versions/:version/referencedby", LIST, reads::referrers);

@@ -5,6 +5,8 @@ public final class RegistryException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    // Reference schema-registry#errors-and-missing-features: The registry returns the same error codes as Confluent's
+    // registry, but the texts of the messages differ.
     /** The errors of the REST API. The first three digits of a code are its HTTP status. */
     public enum Code {
         BAD_REQUEST(400),
@@ -50,11 +52,16 @@ public final class RegistryException extends RuntimeException {
         this.code = code;
     }
 
+    // Reference schema-registry#errors-and-missing-features: An invalid schema, a missing reference, or a circle of
+    // references gets 42201.
     /** {@return the error for a schema that no registry accepts} */
     public static RegistryException invalidSchema(String reason) {
         return new RegistryException(Code.INVALID_SCHEMA, "Invalid schema: " + reason);
     }
 
+    // Reference schema-registry#errors-and-missing-features: A request for a feature that our registry lacks gets the
+    // status 501, with the name of the feature. The registry lacks [unlisted routes](#moments-and-routes), schema
+    // contexts, rule sets, all configs except `compatibility` and `normalize`, and Protobuf's editions and groups.
     /** {@return the error for something that only this registry lacks} */
     public static RegistryException lacks(String what) {
         return new RegistryException(

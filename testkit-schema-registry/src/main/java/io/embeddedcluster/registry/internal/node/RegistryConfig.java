@@ -34,13 +34,22 @@ public record RegistryConfig(Level level, Duration storeTimeout, List<String> us
     /** {@return the configs of a user} Throws an {@link IllegalArgumentException} if a name is unknown or a value is not allowed. */
     public static RegistryConfig of(Map<String, String> given) {
         ConfigDefinitions definitions = new ConfigDefinitions();
+        // Reference schema-registry#configs: `schema.compatibility.level` | `BACKWARD` | the compatibility level until
+        // a client sets another level
         definitions.add(
                 LEVEL,
                 ConfigType.STRING,
                 Level.BACKWARD.name(),
                 ConfigRule.oneOf(Stream.of(Level.values()).map(Level::name).toArray(String[]::new)));
+        // Reference schema-registry#configs: `kafkastore.timeout.ms` | 5000 | how long a request waits for the brokers.
+        // Confluent's registry waits 500 ms
         definitions.add(STORE_TIMEOUT, ConfigType.INT, "5000", ConfigRule.atLeast(1));
+        // Reference schema-registry#configs: `authentication.users` | none | the users, as a comma-separated list of
+        // `name:password`. Each request then needs HTTP Basic authentication. `clientProperties()` has the first user
+        // as `basic.auth.user.info`, but a Spring application keeps its own login
         definitions.add(USERS, ConfigType.LIST, "", ConfigRule.NONE);
+        // Reference schema-registry#configs: `port` | any free port | the port of the registry. Do not set it in an
+        // annotation: chaos tests and explorations start several clusters, whose registries cannot share one port
         definitions.add(PORT, ConfigType.INT, "0", ConfigRule.between(0, HIGHEST_PORT));
         Map<String, String> explicit = new TreeMap<>(given);
         explicit.computeIfPresent(LEVEL, (name, level) -> level.toUpperCase(Locale.ROOT));

@@ -54,6 +54,9 @@ public final class RegistryNode implements NodeProgram {
 
     @Override
     public void start() {
+        // Reference schema-registry#errors-and-missing-features: The registry does not support TLS, bearer tokens or a
+        // second node. Apicurio's serializers cannot use it, because they need another REST API.
+        // Reference schema-registry#storage: Our registry opens its port before it has read the topic `_schemas`.
         host.network().listen(stream -> new RegistryConnection(host, config, this, stream));
         topic.read(() -> {
             isLoaded = true;
@@ -74,6 +77,8 @@ public final class RegistryNode implements NodeProgram {
         return routes;
     }
 
+    // Reference schema-registry#failures-of-the-brokers: the registry starts while the brokers are down | Each request
+    // gets 50002 until the registry has read its topic
     /** Serves a request, and gives exactly one answer. */
     public void serve(Call call, Consumer<Response> answer) {
         Pending pending = new Pending(call, answer);
@@ -110,6 +115,9 @@ public final class RegistryNode implements NodeProgram {
         }
     }
 
+    // Reference schema-registry#failures-of-the-brokers: the brokers are down, or cut off from the registry | Reads
+    // work, and so does the registration of a known schema. A write gets 50002, and can still happen when the brokers
+    // are back
     private void carryOut(Pending pending, Outcome outcome) {
         if (outcome.changes().isEmpty()) {
             pending.answer(outcome.response());

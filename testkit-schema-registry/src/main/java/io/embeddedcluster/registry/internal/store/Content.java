@@ -43,6 +43,7 @@ public record Content(String type, String schema, List<Reference> references, Op
                         .sum();
     }
 
+    // Reference schema-registry#storage: The same schema has another GUID than in Confluent's registry.
     /** {@return a name that only the content decides} */
     public String guid() {
         return UUID.nameUUIDFromBytes(toJson().toString().getBytes(StandardCharsets.UTF_8))

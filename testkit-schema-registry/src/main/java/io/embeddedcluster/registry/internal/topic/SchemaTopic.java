@@ -59,6 +59,8 @@ public final class SchemaTopic {
                 Map.of("cleanup.policy", "compact"));
     }
 
+    // Reference schema-registry#storage: The registry reads `_schemas` only at its start and before its first write. It
+    // needs no login and no rights at the brokers.
     /** Reads the records that no earlier read has seen. A missing topic has no records. */
     public void read(Runnable done) {
         withLeader(false, leader -> reader.readToEnd(leader, done, () -> read(done)), done);
@@ -79,6 +81,8 @@ public final class SchemaTopic {
                         StandardCharsets.UTF_8.decode(given.duplicate()).toString()));
     }
 
+    // Reference schema-registry#containers: In a container of Confluent or Redpanda, the registry creates the topic
+    // `_schemas` at its first write.
     /**
      * Writes all changes or no change. The first write creates a missing topic.
      *
@@ -100,6 +104,8 @@ public final class SchemaTopic {
         });
     }
 
+    // Reference schema-registry#failures-of-the-brokers: the test deletes `_schemas` | Writes get 50001. After a
+    // restart, the registry is empty and gives out the old ids again
     private void write(RecordBatchBuilder records, Consumer<Optional<RegistryException>> result) {
         withLeader(
                 knownId.isEmpty(),
@@ -110,6 +116,8 @@ public final class SchemaTopic {
                         "The topic " + Registry.TOPIC + " was deleted (expected: a restart of the registry)"))));
     }
 
+    // Reference schema-registry#errors-and-missing-features: A schema above `max.message.bytes` of `_schemas`, which is
+    // about 1 MiB, gets 42209. The page of limits names [the other limits and their errors](limits.md#schema-registry).
     private static Optional<RegistryException> failure(ErrorCode error) {
         return switch (error) {
             case NONE -> Optional.empty();

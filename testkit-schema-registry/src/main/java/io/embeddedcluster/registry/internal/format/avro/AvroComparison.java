@@ -13,6 +13,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.jspecify.annotations.Nullable;
 
+// Reference schema-registry#avro: The registry gives the same results as Apache Avro's class `SchemaCompatibility`.
 /**
  * Decides whether a reader's schema reads the data of a writer's schema. It gives the verdicts of Avro's {@link SchemaCompatibility}. That class
  * lists an obstacle once for each path to it, so forty records that each have two fields of the next record would fill the heap.

@@ -28,6 +28,8 @@ record AvroSchema(Schema schema, List<Schema> imported, Map<String, Schema> name
         Schema.Parser parser = new Schema.Parser().setValidateDefaults(false).addTypes(imported);
         Schema schema = parser.parse(text);
         Map<String, Schema> namedTypes = parser.getTypes();
+        // Reference schema-registry#schemas-and-their-changes: Our registry refuses an Avro schema with an invalid
+        // default value.
         AvroDefaults.check(namedTypes.values());
         return new AvroSchema(schema, imported, namedTypes);
     }
@@ -51,6 +53,9 @@ record AvroSchema(Schema schema, List<Schema> imported, Map<String, Schema> name
         return parse(JsonTrees.sorted(JsonTrees.parse(text())), imported).text();
     }
 
+    // Reference schema-registry#avro: If a client looks a schema up in a subject, the registry also finds an equal
+    // schema in another spelling: with the referenced types written inline, or with the properties in another order.
+    // Confluent's Java serializers rely on this.
     /** Java's serializers write out the types of the references, and generated classes have their own order of properties. */
     @Override
     public String identity() {

@@ -30,6 +30,8 @@ final class JsonComparison {
     private final MergedMembers merged = new MergedMembers();
     private final NamePatterns patterns = new NamePatterns(verdicts);
 
+    // Reference schema-registry#json-schema: Two schemas are compatible only if the reader's schema accepts each
+    // document that the writer's schema allows.
     /** {@return the reasons why the reader refuses some documents} */
     List<Obstacle> obstacles(Subschema reader, Subschema writer) {
         Shape read = shapeOf(reader);
@@ -47,6 +49,8 @@ final class JsonComparison {
         return Obstacle.below("/" + keyword, obstacles(reader.child(keyword), writer.child(keyword)));
     }
 
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: `items: {}` or `additionalProperties: {}`
+    // is added.
     /** {@return the obstacles in a keyword for the remaining properties or items} Confluent refuses a new schema there, even an empty schema. */
     List<Obstacle> obstaclesInRest(String keyword, Subschema read, Subschema written) {
         boolean isUnevaluated = keyword.startsWith("unevaluated");
@@ -100,6 +104,8 @@ final class JsonComparison {
             return mismatch(reader, writer);
         }
         // The keywords of a type imply this type for Confluent, so a schema with properties may get "type": "object".
+        // Reference schema-registry#risky-changes-that-the-registry-accepts: A schema gets the `type` that its keywords
+        // imply, such as `type: object` beside `properties`.
         List<Obstacle> all = compareKeywords(reader.kind(), reader.schema(), writer.schema());
         return all.isEmpty() ? compareWithoutOverlooked(reader, writer) : all;
     }
@@ -119,15 +125,21 @@ final class JsonComparison {
         verdicts.spendOnEntries(reader.entryCount() + writer.entryCount());
     }
 
+    // Reference schema-registry#risky-changes-that-the-registry-accepts: The `type` changes in a schema that has
+    // `connect.type: bytes`.
     /** Kafka Connect writes a decimal as a string or as a number, and reads both. The mark does not excuse a change of one part among several. */
     private static boolean isConnectBytes(Shape shape) {
         return shape.schema().get("connect.type").asText().equals("bytes") && shape.isWhole();
     }
 
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: An `enum` becomes `type: string`.
     private static List<Obstacle> mismatch(Shape reader, Shape writer) {
         return List.of(() -> " has " + reader.words() + " for the reader, and " + writer.words() + " for the writer");
     }
 
+    // Reference schema-registry#schemas-and-their-changes: Our registry refuses some changes that make a JSON Schema
+    // stricter, although Confluent accepts them. These changes are a changed `if`, and a stricter `patternProperties`,
+    // `propertyNames`, `contains`, `then` or `else`.
     private List<Obstacle> compareKeywords(Kind kind, Subschema reader, Subschema writer) {
         countEntries(reader, writer);
         List<Obstacle> all = new ArrayList<>(ValueRules.obstacles(kind, reader, writer));
@@ -158,6 +170,11 @@ final class JsonComparison {
         return all;
     }
 
+    // Reference schema-registry#risky-changes-that-the-registry-accepts: An alternative of a `oneOf` becomes wider,
+    // even if two alternatives then overlap.
+    // Reference schema-registry#schemas-and-their-changes: If two alternatives of a JSON Schema (as in a `oneOf`) are
+    // equal or nearly equal, Confluent's verdict can vary from call to call. In rare cases, Confluent refuses such a
+    // change, and our registry accepts it.
     /**
      * A shape without members counts as its own only member. Confluent splits and merges members. Its view alone would let real conflicts pass, so the members
      * must also fit as they are written.
@@ -185,6 +202,7 @@ final class JsonComparison {
         return asWritten.isEmpty() ? pair(reader, mergedRead, writer, mergedWritten) : asWritten;
     }
 
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: Two alternatives are merged into one.
     /** Each member of the shorter list needs its own partner in the longer list. */
     private List<Obstacle> pair(Shape reader, List<Shape> read, Shape writer, List<Shape> written) {
         boolean needsEachRead = reader.isIntersection() || read.size() == 1;
@@ -212,6 +230,8 @@ final class JsonComparison {
         return List.of();
     }
 
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: A list of types, or an `anyOf`, becomes a
+    // `oneOf`.
     /** {@return whether the reader's way to combine its members is at least as wide as the writer's way} */
     private static boolean mayCombine(Shape reader, boolean readsOne, Shape writer, boolean writesOne) {
         boolean isUnion = reader.kind() == Kind.ANY_OF || reader.kind() == Kind.TYPES;

@@ -19,6 +19,8 @@ public final class JsonFormat implements Format {
 
     private final Map<SpecificationVersion, Schema> drafts = new ConcurrentHashMap<>();
 
+    // Reference schema-registry#schemas-and-their-changes: Our registry refuses a JSON Schema that is invalid for its
+    // draft, which is draft 7 by default.
     @Override
     public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
         JsonNode root = JsonTrees.parse(text);

@@ -81,6 +81,9 @@ final class ObjectRules {
         return all.isEmpty() ? List.of(restOf(object)) : all;
     }
 
+    // Reference schema-registry#json-schema: A new optional property is incompatible if the old schema allows
+    // additional properties: an old document may have this property with another type. A removed property is
+    // incompatible if `additionalProperties` is false.
     /** {@return the schema of each property without a name or a pattern} In an open object, it accepts everything. So a new property narrows the object. */
     private static Subschema restOf(Subschema object) {
         return object.child(object.has(ADDITIONAL) ? ADDITIONAL : UNEVALUATED).withoutTrue();
@@ -90,6 +93,7 @@ final class ObjectRules {
         return restOf(object).isMissing();
     }
 
+    // Reference schema-registry#risky-changes-that-the-registry-accepts: A property with a `default` becomes required.
     /** Confluent's deserializers fill in a default, so a property with a default may become required. */
     private void compareRequired() {
         Set<String> written = Subschema.texts(writer.get("required"));
@@ -161,6 +165,9 @@ final class ObjectRules {
         return names;
     }
 
+    // Reference schema-registry#schemas-and-their-changes: Confluent fails with an exception on a JSON Schema whose
+    // `dependencies` has both lists and schemas inside a combination such as `oneOf`. It also fails on a list in
+    // `items` in draft 2019-09. Our registry compares these schemas.
     /** Older drafts have lists of names and schemas in one keyword. */
     private void compareDependencies() {
         for (String keyword : List.of("dependencies", "dependentRequired", "dependentSchemas")) {

@@ -64,6 +64,8 @@ final class ValueRules {
                 && number.remainder(divisor).signum() == 0;
     }
 
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: In an `enum`, 1 becomes 1.0, or 0.5 becomes
+    // 0.50.
     /** {@return the first value of the writer's {@code enum} or {@code const} that the reader lacks} For Confluent, 1, 1.0 and 1.00 are three values. */
     static List<Obstacle> obstaclesInValues(Shape reader, Shape writer) {
         Set<Object> read = valuesOf(reader).map(ValueRules::identityOf).collect(Collectors.toSet());

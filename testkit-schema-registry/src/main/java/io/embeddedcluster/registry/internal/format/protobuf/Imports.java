@@ -99,6 +99,10 @@ record Imports(Map<String, FileDescriptor> references) {
         }
     }
 
+    // Reference schema-registry#protobuf: If a schema imports another file, the client must normally list that file in
+    // the `references` of its request. This is not necessary for `google/protobuf/…`, `google/type/…`,
+    // `confluent/meta.proto`, and the files `decimal.proto` and `variant.proto` in `confluent/type` or
+    // `confluent/types`.
     /** A registered file does not know the path under which other files import it. */
     private FileDescriptor find(String path) {
         FileDescriptor ofLibrary = OF_LIBRARY.get(path);

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProtobufComparison {
 
+    // Reference schema-registry#protobuf: a field changes its type within one of these groups: `int32`, `int64`,
+    // `uint32`, `uint64`, `bool` and enums; `sint32` and `sint64`; `fixed32` and `sfixed32`; `fixed64` and `sfixed64`;
+    // `string` and `bytes` | each other change of a type
     /** The types of one group have the same form on the wire. */
     private static final List<Set<FieldDescriptor.Type>> GROUPS = List.of(
             Set.of(
@@ -41,6 +44,8 @@ final class ProtobufComparison {
 
     private record Pair(Descriptor reader, Descriptor writer) {}
 
+    // Reference schema-registry#protobuf: a new message, enum, constant, field or oneof | a changed package name; a
+    // removed message
     List<String> obstacles(FileDescriptor reader, FileDescriptor writer) {
         if (!reader.getPackage().equals(writer.getPackage())) {
             return List.of("the package is '" + reader.getPackage() + "' for the reader, and '" + writer.getPackage()
@@ -73,6 +78,11 @@ final class ProtobufComparison {
         }
     }
 
+    // Reference schema-registry#protobuf: a removed field, enum or constant; a renamed field | a new or removed
+    // `required` field
+    // Reference schema-registry#schemas-and-their-changes: Our registry refuses two Protobuf changes that Confluent
+    // accepts: between `int32` and `repeated int32`, and from `required` to `optional`. Confluent accepts the latter
+    // only for strings and messages.
     private void compareFields(Descriptor reader, Descriptor writer) {
         Set<String> oneOfs =
                 reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
@@ -91,6 +101,8 @@ final class ProtobufComparison {
         reader.getRealOneofs().forEach(oneOf -> compareOneOf(oneOf, writer));
     }
 
+    // Reference schema-registry#protobuf: a field of the type string, bytes or message gains or loses `repeated` | a
+    // numeric field gains or loses `repeated`
     private void compareTypes(FieldDescriptor read, FieldDescriptor written) {
         boolean areMessages =
                 read.getType() == FieldDescriptor.Type.MESSAGE && written.getType() == FieldDescriptor.Type.MESSAGE;
@@ -113,6 +125,8 @@ final class ProtobufComparison {
         }
     }
 
+    // Reference schema-registry#protobuf: an imported type moves to another package, and its fields still fit | an
+    // imported message loses a nested message
     /** The type of a field may move to another package. */
     private static String nameInPackage(FieldDescriptor field) {
         Descriptor type = field.getMessageType();
@@ -120,9 +134,12 @@ final class ProtobufComparison {
         return type.getFullName().substring(inPackage.isEmpty() ? 0 : inPackage.length() + 1);
     }
 
+    // Reference schema-registry#protobuf: one field moves into a new oneof; a whole oneof is removed or renamed | a
+    // field moves out of a oneof that still exists, even into another oneof; several fields move into one oneof
+    // Reference schema-registry#schemas-and-their-changes: A Protobuf field that leaves a oneof is incompatible, as in
+    // Confluent 8.3.0. Confluent's later releases accept this change.
     /**
-     * A oneof that keeps its name must keep its fields. Confluent's newest releases let a field move out, but 8.3.0 and older releases do not. A oneof that
-     * loses its name must keep all of its fields in the message, or none.
+     * A oneof that keeps its name must keep its fields. A oneof that loses its name must keep all of its fields in the message, or none.
      */
     private void requireMembers(OneofDescriptor oneOf, Descriptor reader, boolean keepsName) {
         boolean keepsAField =

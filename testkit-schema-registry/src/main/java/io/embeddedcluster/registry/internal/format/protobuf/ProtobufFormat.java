@@ -16,6 +16,9 @@ public final class ProtobufFormat implements Format {
 
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]+={0,2}");
 
+    // Reference schema-registry#protobuf: A client can register a schema as the text of a `.proto` file, or as a file
+    // descriptor in Base64. Both forms of the same schema usually get the same id. As in Confluent's registry, they get
+    // different ids if a map field is declared before a nested message, unless the request has `normalize=true`.
     @Override
     public ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
         Map<String, FileDescriptor> files = new LinkedHashMap<>();

@@ -14,6 +14,8 @@ import java.util.Optional;
 /** A linked file, whose types have their full names. */
 record ProtobufSchema(FileDescriptor file) implements ParsedSchema {
 
+    // Reference schema-registry#schemas-and-their-changes: Our registry returns the text of a Protobuf schema with
+    // fully qualified type names. It refuses a schema if it cannot resolve an import or a custom option.
     @Override
     public String text() {
         return new ProtoPrinter(file, false).text();
@@ -29,6 +31,8 @@ record ProtobufSchema(FileDescriptor file) implements ParsedSchema {
         return text();
     }
 
+    // Reference schema-registry#protobuf: To read a schema as a descriptor, add the query parameter `format=serialized`
+    // to the request.
     @Override
     public Optional<String> textAs(String form) {
         return Optional.of(form)
