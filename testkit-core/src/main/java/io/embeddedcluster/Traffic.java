@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>The topic must exist. The traffic can share it with your application, but your own consumers then also receive the
+ * numbered records.
+ *
  * <p>Threading: any thread but an event loop.
  */
 public final class Traffic implements AutoCloseable {
@@ -122,8 +125,12 @@ public final class Traffic implements AutoCloseable {
     }
 
     /**
-     * Waits until each partition has a record that was sent after this call, was acknowledged, and was read. The deadline is 30 seconds. If
-     * all partitions have leaders then, the clients get twice their {@code request.timeout.ms} more, to give up a silent broker.
+     * Waits until each partition has a record that was sent after this call, was acknowledged, and was read.
+     *
+     * <p>If a partition has no leader, the wait fails after 30 seconds. If all partitions have a leader, it lasts
+     * longer, because a client notices a paused or silent broker only after its {@code request.timeout.ms}. The extra
+     * time is twice this timeout, but at most two minutes. With Kafka's default of 30 seconds, the wait fails after 90
+     * seconds.
      *
      * @throws ClusterStateException if a partition stands still, or if an exception has ended the consumer
      * @throws IllegalStateException if the traffic has ended
@@ -153,6 +160,10 @@ public final class Traffic implements AutoCloseable {
     /**
      * Stops sending, waits for the records on their way, compares them with the logs of the leaders, and closes the clients. Each wait
      * has the deadline of {@link #awaitProgress}. A second call returns the same report.
+     *
+     * <p>Let the cluster recover before this call: each partition must have a leader that can replicate its records.
+     * Without such a leader, the method cannot find out whether the last records are lost or only late, and fails after
+     * 30 seconds.
      *
      * @throws ClusterStateException if the fate of some records stays open, for example because their partition has no leader
      * @throws IllegalStateException if the traffic was closed without a report

@@ -38,8 +38,12 @@ public final class TrafficBuilder {
     /**
      * Adds configs of the producer, such as the {@code Properties} of your application. Without them, the client has its defaults.
      *
-     * <p>The traffic replaces the serializers. It also replaces {@code bootstrap.servers}, unless all addresses belong to this cluster.
-     * {@link #start} refuses a {@code transactional.id}.
+     * <p>The traffic replaces the serializers. It also replaces {@code bootstrap.servers}, unless all addresses belong
+     * to this cluster, so that test records never reach production. {@link #start} refuses a {@code transactional.id},
+     * because the traffic sends no transactions.
+     *
+     * <p>If you give no {@code security.protocol}, login or trust store, both clients take these configs from
+     * {@link Cluster#clientProperties()}.
      */
     public TrafficBuilder producerConfig(Map<?, ?> configs) {
         producerConfig.putAll(TrafficConfigs.copyOf(configs));
@@ -51,7 +55,8 @@ public final class TrafficBuilder {
      * isolation.level=read_committed} and no group. With this call, it has the defaults of the client, as your application does.
      *
      * <p>The traffic replaces the deserializers, and {@code bootstrap.servers} as for the producer. A {@code group.id} gets a suffix, so
-     * that the consumer takes no partition from your application.
+     * that the consumer takes no partition from your application. With a group, the consumer subscribes to the topic,
+     * and commits its offsets.
      */
     public TrafficBuilder consumerConfig(Map<?, ?> configs) {
         Map<String, Object> all = consumerConfig.orElseGet(HashMap::new);

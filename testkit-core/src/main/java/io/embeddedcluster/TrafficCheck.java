@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
  * The checks of a {@link TrafficReport}. Each check throws a {@link CheckFailedError} that names the records and the nearest faults.
  *
  * <p>A change of the leader harms only the records of a few milliseconds, so an unsafe producer often gets through by luck. If a partition
- * has got another leader, a check therefore also fails for configs of the producer that do not keep its promise.
+ * has got another leader, a check therefore also fails for configs of the producer that do not keep its promise. The
+ * message then has the word {@code unsafe-producer}. Such a check has seen no harmed record, so
+ * {@link TrafficReport#lostCount} and the other counts can be 0.
  *
  * <p>Threading: any thread.
  */
@@ -30,17 +32,34 @@ public final class TrafficCheck {
         this.markUsed = markUsed;
     }
 
-    /** Checks that the consumer has read each acknowledged record, and that no leader has lost it since. Compaction is no loss. */
+    /**
+     * Checks that the consumer has read each acknowledged record, and that no leader has lost it since. Compaction is
+     * no loss.
+     *
+     * <p>Retention causes no loss either if it deletes a record after the consumer has read it. After a change of the
+     * leader, the check also fails if the producer has {@code acks=0} or {@code acks=1}.
+     */
     public TrafficCheck nothingLost() {
         return require(facts.lost(), facts.promises().mayLose(), "lost");
     }
 
-    /** Checks that the log has no record twice. */
+    /**
+     * Checks that the log has no record twice.
+     *
+     * <p>After a change of the leader, the check also fails if the producer has retries without idempotence. Note that
+     * {@code acks=1} switches idempotence off.
+     */
     public TrafficCheck nothingDoubled() {
         return require(facts.doubled(), facts.promises().mayDouble(), "doubled");
     }
 
-    /** Checks that the acknowledged records of each key are in one partition, and that the consumer got them in the order of sending. */
+    /**
+     * Checks that the acknowledged records of each key are in one partition, and that the consumer got them in the
+     * order of sending.
+     *
+     * <p>After a change of the leader, the check also fails if the producer has retries without idempotence, together
+     * with {@code max.in.flight.requests.per.connection} above 1.
+     */
     public TrafficCheck inOrderPerKey() {
         return require(facts.outOfOrder(), facts.promises().mayReorder(), "out of order");
     }

@@ -88,7 +88,13 @@ public final class TrafficReport {
         return facts.outOfOrder().recordCount();
     }
 
-    /** {@return the longest time in which the consumer got no new record, for each partition} Stalls of the JVM do not count. */
+    /**
+     * {@return the longest time in which the consumer got no new record, for each partition} Stalls of the JVM do not
+     * count.
+     *
+     * <p>The testkit's brokers elect a leader faster than production does, so these times show mainly the backoffs and
+     * timeouts of your clients.
+     */
     public SortedMap<Integer, Duration> longestPauses() {
         return pauses;
     }

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Each run has its own cluster, unless its lifetime is {@link Lifetime#SHARED}. You can put this annotation on an
  * annotation that you define, and so list the clusters for all your tests in one place.
+ *
+ * <p>Each listed cluster inherits attributes in the same way as an {@link EmbeddedCluster} on the test method.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

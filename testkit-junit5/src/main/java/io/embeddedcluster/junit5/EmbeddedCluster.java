@@ -54,7 +54,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>In a {@code @SpringBootTest}, with {@code testkit-spring} on the class path, the cluster belongs to the application context, and lives
  * as long as Spring keeps the context. The annotation must then be on the class, without a {@link #lifetime()}.
  *
- * <p>Tests may run in parallel. A test whose class injects faults has its cluster alone while it runs.
+ * <p>Tests may run in parallel. A test whose class injects faults has its cluster alone while it runs. The package
+ * {@code io.embeddedcluster.world.junit} has the exact rules for parallel tests and inherited attributes.
  */
 @Documented
 @Inherited

@@ -19,8 +19,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }</pre>
  *
  * <p>On a class, the annotation applies to each test of the class and of its nested classes. It changes nothing else: it injects no other
- * fault, and does not switch the history on. The damage stays in the cluster, so give the test its own cluster. If the engine cannot plant
- * bugs, JUnit skips the test.
+ * fault, and does not switch the history on. The damage stays in the cluster, so give the test its own cluster. Only
+ * the testkit's own brokers can have planted bugs. With another engine, JUnit skips the test.
+ *
+ * <p>If a bug needs two failures or a late client, inject these faults yourself, because random faults rarely produce
+ * such a situation.
  */
 @Documented
 @Inherited

@@ -24,6 +24,8 @@ public interface ClusterFaults {
     /**
      * Cuts the network between one node, or one {@link Zone} of nodes, and all other servers of the cluster. Clients still reach it.
      *
+     * <p>A Kafka broker that has lost its connection to ZooKeeper still answers its clients, with old metadata.
+     *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      * @throws UnsupportedOperationException if the cluster's engine cannot cut links
      */

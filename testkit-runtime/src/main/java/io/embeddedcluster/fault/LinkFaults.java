@@ -7,6 +7,10 @@ import java.time.Duration;
  *
  * <p>Faults on the same link add up: if any of them holds data back, the data waits, and latencies are summed. Threading: as {@link
  * ClusterFaults}.
+ *
+ * <p>{@link #reset}, {@link #silence} and {@link #resetSender} break TCP connections. But the testkit's servers
+ * exchange some data without a connection, so these faults do not affect it: the Raft messages of the ZooKeeper
+ * servers, the cluster bus of Redis, and the lock of an Artemis pair.
  */
 public interface LinkFaults {
 
@@ -86,7 +90,8 @@ public interface LinkFaults {
      * either direction, not
      * even their end. New connections work.
      *
-     * <p>The connections never recover. After the fault is closed, an end that has sent data gets a reset, and an end that only waits for
+     * <p>The connections never recover, and no TCP keepalive detects that they are dead. After the fault is closed, an
+     * end that has sent data gets a reset, and an end that only waits for
      * data learns nothing. The fault fires once for each connection.
      *
      * @throws UnsupportedOperationException if the links are between two nodes that have no open connection. The votes and heartbeats of

@@ -8,6 +8,17 @@ import java.util.stream.Collectors;
  *
  * <p>A history keeps 32 MiB in memory, and the rest in a temporary file until the cluster is closed.
  *
+ * <p>Recording slows clients down by a few percent. A real Kafka or Redis records no history. A history has these
+ * limits:
+ *
+ * <ul>
+ *   <li>It records a reply when the reply leaves the server, even if a network fault then loses it. So a record that
+ *       the history shows as fetched may never reach the application.
+ *   <li>For ZooKeeper and Redis, it keeps only the first 120 bytes of each path, key and value.
+ *   <li>For ZooKeeper, it does not record connects, pings, watch events, credentials, ACLs, or the sessions of Kafka's
+ *       brokers.
+ * </ul>
+ *
  * <p>Threading: any thread, several at a time.
  */
 public interface History {
@@ -31,7 +42,21 @@ public interface History {
     /**
      * Compares the operations with the data of the nodes.
      *
-     * @return the findings, the most serious first, including the anomalies of the latest check of each list of effects; at most 1,000 of each name and status.
+     * <p>Give each Kafka consumer its own {@code client.id}. A fetch request does not name its consumer group, so the
+     * history can distinguish consumers only by this id. The consumers of librdkafka share one id by default. If
+     * consumers share an id, the history misses records that a consumer skips, and mistakes when a partition moves from
+     * one consumer to another.
+     *
+     * <p>If the committed offset of a consumer group vanishes, this is no finding, because Kafka lets offsets expire.
+     * If your application sends the same record twice, the history usually takes it for two records. It reports a
+     * duplicate only if the broker has answered the first send with an error, or not at all.
+     *
+     * <p>The report of a failed test shows findings too. If the test has several systems, the report begins with the
+     * earliest finding of each system. If your failed assertion quotes a name, such as {@code "order-7"}, a finding
+     * about this name takes the place of the earliest finding.
+     *
+     * @return the findings, the most serious first, including the anomalies of the latest check of each list of
+     *     effects; at least the first 100 and at most 1,000 of each name and status, until {@link #clear}.
      *     If JUnit Jupiter runs several tests on one cluster, the findings of earlier tests are left out
      * @throws IllegalStateException if the nodes do not record
      */

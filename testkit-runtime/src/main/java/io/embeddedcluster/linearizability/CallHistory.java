@@ -11,7 +11,8 @@ import java.util.List;
 /**
  * The calls that the clients of a test make to one register, map, lock, queue or other object. The test wraps each call in a method of a
  * subclass. This method runs the call in the same thread, and passes on its result or its exception. A call that throws an exception or
- * has not returned may take effect at any time after its beginning, or never.
+ * has not returned may take effect at any time after its beginning, or never. If your client is asynchronous, wait for
+ * its answer inside the lambda that you pass to the history.
  *
  * <p>A history records the first 2,000,000 calls. It keeps their values and compares them with {@code equals}, so values must not change.
  *
@@ -40,6 +41,14 @@ public abstract sealed class CallHistory permits RegisterHistory, MapHistory, Lo
 
     /**
      * Checks that the calls are linearizable.
+     *
+     * <p>If the check fails, its message marks the first call whose result is impossible, such as a read of an outdated
+     * value. The bug can be in an earlier call. The check also fails if it cannot decide: if no call has returned a
+     * result, if the time is over, or if the calls exceed the limits of size.
+     *
+     * <p>The check searches for an order of the calls that explains all results, and keeps one state of the object for
+     * each call. A million correct calls take some seconds. But the time can grow exponentially with the number of
+     * calls that overlap or have thrown. The search takes longest if no such order exists.
      *
      * @param limit how long the search may take, in real time; more than zero
      * @return a valid result

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * The calls to an object for which the test has its own model. A model consists of a first state, and of operations that implement {@link
- * Query}, {@link Update} or both. It says what the object does if it gets one call at a time.
+ * Query}, {@link Update} or both. It says what the object does if it gets one call at a time. The operations must be
+ * deterministic.
  *
  * <p>If the object has independent parts, a call can name its part with a key. Each key has its own state, and is checked separately. This
  * is much faster.

@@ -26,6 +26,9 @@ public interface Await {
      * The application must have made no write, got no message and had no effect for 6 seconds, or for 11 seconds with RabbitMQ or JMS.
      * Work that still goes on 10 seconds after this call and after the last fault counts as a heartbeat.
      * The wait of a cluster sees only this cluster, and the wait of a world sees all clusters and links.
+     *
+     * <p>A long fault, such as {@code long-outage}, outlasts the default deadline. Give the wait more time with
+     * {@link #atMost}.
      */
     void isAtRest();
 

@@ -31,7 +31,12 @@ public interface Effects<T> extends Consumer<T> {
         add(work);
     }
 
-    /** {@return this list for one instance} Its effects wait while the instance is paused, and never happen after its death. */
+    /**
+     * {@return this list for one instance} Its effects wait while the instance is paused, and never happen after its
+     * death.
+     *
+     * <p>If a killed instance still adds an effect, the call throws, as a function of {@link Instance#guard} does.
+     */
     Effects<T> by(Instance instance);
 
     /** {@return how many effects were added since the world began, to wait for the application} */

@@ -16,8 +16,9 @@ public enum Lifetime {
      * that runs at the same time.
      *
      * <p>A Kafka cluster lives until the end of the test run, and the topics of its classes may differ. When a class begins, its topics are new and
-     * empty, all nodes run, and no fault of an earlier class is in force. If two classes use the same topic name at the same time, each class gets its own
-     * cluster.
+     * empty, all nodes run, and no fault of an earlier class is in force. If two classes use the same topic name at the
+     * same time, each class gets its own cluster. When no class uses the cluster, the testkit deletes the consumer
+     * groups that have no members.
      *
      * <p>A cluster of another system is closed when the last of its classes has ended, so the next class finds a new and empty cluster.
      * Classes cannot share a ZeroMQ link, because only one socket can bind its endpoint.

@@ -17,11 +17,14 @@ public interface MomentFaults {
     MomentFaults onCall(int number);
 
     /**
-     * Waits for the moment, injects the fault, and undoes the fault again. From then on, a check of effects first waits for the recovery, and gives a
-     * missing effect some seconds to come.
+     * Waits for the moment, injects the fault, and undoes the fault again. From then on, a check of effects first waits
+     * for the recovery, and then waits up to 30 seconds for a missing effect.
      *
-     * <p>If the fault never fires, and the test has neither asked nor closed it, the test fails at its end with a list of the moments that have
+     * <p>If the moment never occurs, the test {@linkplain Fault fails at its end} with a list of the moments that have
      * occurred. Without JUnit, closing the first cluster of the world throws this {@link AssertionError}.
+     *
+     * <p>The moment may occur while the fault has nothing to act on, for example after you have corrected your
+     * application. Such a fault does not fail the test. The testkit only prints a line on the standard error stream.
      *
      * @param fault a name such as {@code kill-instance-after}
      * @throws IllegalArgumentException if no system of the world has such a fault; the message lists the names

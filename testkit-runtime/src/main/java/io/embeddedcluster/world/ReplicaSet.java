@@ -44,7 +44,11 @@ public interface ReplicaSet {
     /**
      * Waits until each replica runs, follows the leader, and has all data that the leader had when the wait began.
      *
-     * @throws UnsupportedOperationException if the cluster's engine cannot see how much data its replicas have
+     * <p>With an ActiveMQ Classic pair, the method waits only for the standby broker, because both brokers share one
+     * store.
+     *
+     * @throws UnsupportedOperationException if the cluster's engine cannot see how much data its replicas have, as with
+     *     real KRaft controllers and real RabbitMQ nodes
      */
     void awaitInSync();
 }

@@ -31,7 +31,8 @@ public interface ServiceLink extends LinkFaults, FaultTarget {
      * From now on, refuses new connections while the service does not listen, as TCP does without a link. By default, the link accepts such a connection
      * and closes it.
      *
-     * <p>After the service has bound its port, the link can refuse for 50 ms more, or until the next call of {@link #address()}.
+     * <p>After the service has bound its port, the link can refuse for 50 ms more, or until the next call of
+     * {@link #address()}. The service must bind its port with the socket option {@code SO_REUSEADDR}.
      *
      * @throws UnsupportedOperationException on Windows and macOS, or if the service is on another machine or has a port below 1024
      */

@@ -21,12 +21,18 @@ import java.util.stream.Stream;
  * world.check();
  * }</pre>
  *
+ * <p>A world can contain one cluster of each system, and any number of links. For Kafka, it can contain several
+ * clusters, if each cluster has a name. A failed test gets one HTML page for all of them.
+ *
  * <p>Only the testkit implements this interface. Threading: any thread, several at a time.
  */
 public interface World extends AutoCloseable {
 
     /**
      * Joins clusters that the caller has started without JUnit. The caller closes the world before the clusters.
+     *
+     * <p>If a JUnit test has no annotation of the testkit, the testkit prints its report about a failure only if the
+     * test has called this method or {@code DropIn.world()}.
      *
      * @throws IllegalArgumentException if two clusters have nodes of the same name
      */
@@ -44,6 +50,9 @@ public interface World extends AutoCloseable {
     /**
      * Puts a link in front of a service that the testkit has not started, such as a database. The application connects to the address of the
      * link. The link takes part in the schedules of this world, and ends with the world.
+     *
+     * <p>A service can send its own address to the client, as in an HTTP redirect. The client then connects directly to
+     * the service, so no fault hits this connection.
      *
      * @param name a word for the journal, such as {@code db}
      * @param address of the service, as {@code host:port}
@@ -81,13 +90,19 @@ public interface World extends AutoCloseable {
      * @param instanceCount 0 to 100
      * @throws IllegalArgumentException if the name is taken or is no word
      * @throws IllegalStateException if the factory throws an exception, or does not return within a minute
-     * @throws UnsupportedOperationException if the brokers demand TLS
+     * @throws UnsupportedOperationException if real Kafka brokers demand TLS
      */
     Application application(String name, int instanceCount, InstanceFactory factory);
 
     /**
      * As {@link #application}, but each instance is a process, in any language. A kill is a real {@code kill -9}, and a shutdown sends {@code SIGTERM}. If a
      * process ends by itself with a status other than 0, the test fails.
+     *
+     * <p>A pause sends {@code SIGSTOP}. On Windows, a pause freezes only the connections of the process, and a shutdown
+     * kills the process. The process ends with the JVM of the test, even if this JVM gets {@code SIGKILL}.
+     *
+     * <p>The process reports its {@link #effects} over TCP, as
+     * {@code docs/reference/faults-by-name.md#effects-of-a-process} describes.
      *
      * @param command gives the command, the folder, the environment and the output. The environment also gets {@link Instance#properties}, as in {@code
      *     BOOTSTRAP_SERVERS}, and {@code INSTANCE_NAME}
@@ -114,6 +129,14 @@ public interface World extends AutoCloseable {
 
     /**
      * Runs the check of each cluster that has one, and fails if an instance of an application has died.
+     *
+     * <p>At least one cluster must have {@linkplain RunningCluster#check data to compare}, or the world must have an
+     * {@link #application}.
+     *
+     * <p>An exploration first runs your test without faults, which shows that your checks have data to compare. So in
+     * its later runs, a check of effects, of a cluster or of the world passes if the fault has left it without data. A
+     * chaos test and an exploration also check the clusters by themselves after each run. These automatic checks need
+     * no data, so they pass on an idle cluster.
      *
      * @throws io.embeddedcluster.check.CheckFailedError if a cluster has broken a promise; its result has the anomalies of all clusters
      * @throws ClusterStateException if no promise is known to be broken, but a check cannot ask a node that it needs; or if no check has compared anything

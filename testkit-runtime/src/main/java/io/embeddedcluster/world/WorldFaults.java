@@ -14,6 +14,9 @@ public interface WorldFaults {
      * and zones of any cluster, links to services, and the {@link #clients}. Between two clusters, the fault fires only if a node calls the other cluster, or if
      * a client uses a {@link ClusterLink}.
      *
+     * <p>Kafka's servers never call Redis's servers, for example, so a split between them would stop no data. Split the
+     * servers from the {@link #clients} instead.
+     *
      * @throws IllegalArgumentException if a group is empty, or if a member is in both groups or does not belong to this world
      * @throws UnsupportedOperationException if the engine of a cluster cannot cut links
      */
@@ -37,6 +40,10 @@ public interface WorldFaults {
 
     /**
      * Selects a moment of the application's work.
+     *
+     * <p>The name of a moment can end with a method of your application, as in {@code UPDATE jobs in Worker.book}. The
+     * fault then hits only the requests of this method. To recognize the method, an ordinary test loads the testkit's
+     * Java agent. To select the requests of all methods, leave the method out, as in {@code UPDATE jobs}.
      *
      * @param moment as an exploration names it, such as {@code OFFSET_COMMIT of group shipping by shipper} or {@code EFFECT shipped by shipper}
      */

@@ -7,6 +7,20 @@
  * Faults of earlier tries have ended.
  *
  * <p>jqwik is an optional dependency of the user's project.
+ *
+ * <p>By default, jqwik stops shrinking after ten seconds. {@code @Property(shrinking = ShrinkingMode.FULL)} removes
+ * this limit.
+ *
+ * <p>The testkit injects no clients into a property, so create them yourself. It can pass a cluster to a property only
+ * for Kafka. For another system, take these steps:
+ *
+ * <ul>
+ *   <li>Give the property a parameter {@code @ForAll long seed}.
+ *   <li>Start the cluster inside the property, in a try-with-resources statement:
+ *       {@code RedisCluster redis = RedisCluster.builder().start()}.
+ *   <li>Start the faults: {@code Fault faults = redis.faults().schedule(seed).inOrder(KILL_LEADER, SPLIT).start()}.
+ *   <li>Call your application in a loop, as long as {@code faults.isActive()} returns true.
+ * </ul>
  */
 @NullMarked
 package io.embeddedcluster.junit5.jqwik;

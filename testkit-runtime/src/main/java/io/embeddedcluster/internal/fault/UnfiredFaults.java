@@ -103,6 +103,9 @@ public final class UnfiredFaults {
         return entry.thread().equals(Thread.currentThread());
     }
 
+    // Reference faults-by-name#faults-by-name: If a script of a stand-alone program injects a fault that never fires,
+    // the program prints a line on the standard error stream when it ends. With `--fail-on-error`, it exits with 1. To
+    // accept such a fault, send the command `faults`, which corresponds to a call of `timesFired()`.
     /** Takes all complaints, unless a test runs: its end takes them, and knows whether the test has failed already. */
     public List<String> takeUnlessTestRuns() {
         synchronized (this) {

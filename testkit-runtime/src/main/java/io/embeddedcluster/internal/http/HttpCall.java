@@ -25,6 +25,9 @@ public record HttpCall(HttpHead head, String body, RequestIdentity identity, Byt
 
     private static final Set<String> IDEMPOTENT_WRITES = Set.of("PUT", "DELETE");
 
+    // Reference http#moments: The name of a moment has the HTTP method and the path, without the query. So that calls
+    // with different ids have the same name, `#` replaces each path segment that has a digit. A version such as `v1`
+    // stays: `/v1/orders/o2/items` becomes `/v1/orders/#/items`.
     /** A segment with a digit, unless it is the version of an API. */
     private static final Pattern ID = Pattern.compile("(?<=/)(?!v\\d{1,2}(?:/|$))[^/\\d]*\\d[^/]*");
 
@@ -79,6 +82,8 @@ public record HttpCall(HttpHead head, String body, RequestIdentity identity, Byt
         return ADMIN.matcher(path()).matches();
     }
 
+    // Reference http#moments: `GET`, `HEAD`, `OPTIONS` and `TRACE` are reads. An exploration disturbs the other
+    // requests first.
     boolean isSafe() {
         return SAFE.contains(method());
     }

@@ -96,6 +96,14 @@ public final class HttpStub {
         return log;
     }
 
+    // Reference http#calls-without-faults: No fault hits the test's own calls to a stub, or any call to `/__admin` and
+    // `/mockserver`.
+    // Reference http#calls-without-faults: If the test calls a stub with Spring's `WebClient`, the testkit mistakes
+    // this call for a call of the application, and can inject a fault into it. The reason is that the stack trace of a
+    // reactive stream does not show the caller.
+    // Reference http#calls-without-faults: If the test and the application share one HTTP client, the application can
+    // reuse a connection that the test has opened. This connection has no proxy, so it gets no faults. The summary says
+    // so.
     boolean isOfTest(String peer, HttpCall call) {
         return ofTest.have(peer, call.method(), call.head().target()) || call.isForAdmin();
     }

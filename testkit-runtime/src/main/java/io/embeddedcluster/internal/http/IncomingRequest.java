@@ -36,6 +36,8 @@ final class IncomingRequest {
     private final HttpReader reader = HttpReader.ofRequest(this::keepIfChunked);
     private boolean hasGotContinue;
 
+    // Reference http#calls-without-faults: TLS, HTTP/2, WebSockets and [very large requests](limits.md#http-links) pass
+    // through the proxy, but no fault can hit their single requests. The summary of the exploration names this traffic.
     /** Takes the bytes of this request, and returns why the connection must pass as bytes from now on, if it must. */
     Optional<String> read(WaitingBytes unread) {
         byte first = unread.waiting().get();
@@ -65,6 +67,8 @@ final class IncomingRequest {
                 .filter(any -> Math.max(head.lengthBytes(), bytes.sizeBytes()) > MOST_BYTES);
     }
 
+    // Reference http#what-the-link-changes: The proxy reads a whole request before the stub gets it, and answers
+    // `Expect: 100-continue` by itself. It passes an answer on without waiting for its end.
     /** {@return true once, if the client waits for the status 100 before it sends its body} */
     boolean takeNeedOfContinue() {
         boolean waits = !hasGotContinue
@@ -104,6 +108,8 @@ final class IncomingRequest {
                 hasGotContinue);
     }
 
+    // Reference http#what-the-link-changes: The proxy removes the offer of HTTP/2 that the JDK's client sends by
+    // default, so the connection keeps HTTP/1.1.
     /** The JDK's client offers HTTP/2 by default, and WireMock accepts. A server may ignore this offer, so the client must bear HTTP/1.1. */
     private ByteBuffer withoutOfferOfHttp2() {
         ByteBuffer all = bytes();

@@ -32,12 +32,19 @@ public record RequestIdentity(String request, Optional<String> key, String sende
     @Limit("HTTP links")
     private static final int MOST_SEARCHED_BYTES = 1 << 20;
 
+    // Reference http#idempotency-keys: The proxy looks for an idempotency key in the headers, in the query, and in [the
+    // beginning of the body](limits.md#http-links). It recognizes a key by its name, which must end with
+    // `Idempotency-Key`, `idempotency_token`, `idempotenceId` or a mix of these words.
     private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
 
+    // Reference http#idempotency-keys: A parameter or a field is also a key if its name ends with `requestToken`,
+    // `clientToken`, `deduplicationId` or `dedupKey`.
     private static final String NAME_IN_FIELD = "(?:request|client)[-_]?token|dedup(?:lication|e)?[-_]?(?:key|id)";
 
     private static final String BEFORE_VALUE = "(?:\"\\s*+:\\s*+(?!null)\"?|[=>])";
 
+    // Reference http#idempotency-keys: A field `requestId` is a key only if its value is a UUID. If two requests have
+    // the same `requestId` but different bodies, they count as different requests.
     /** This field can also name a thing of the business, so only a generated value counts. As a header, it only traces a request. */
     private static final Pattern REQUEST_ID = Pattern.compile(
             "(?i)\\brequest[-_]?id" + BEFORE_VALUE + "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
@@ -74,6 +81,9 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                 boundary.find() ? BodyText.without(body, boundary.group(1)) : text);
     }
 
+    // Reference http#idempotency-keys: The proxy does not recognize a key with another name, or a `POST` that only
+    // reads. So if your client repeats such a request, the stub sees it twice. If the real service tolerates this
+    // repeat, let your test allow it, as with WireMock's `moreThanOrExactly(1)`.
     private static Optional<String> key(HttpHead head, ByteBuffer body, String contents) {
         Stream<String> inHeaders = head.headers().entrySet().stream()
                 .filter(header -> KEY_IN_HEADER.matcher(header.getKey()).matches())
@@ -124,6 +134,10 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                 .collect(Collectors.joining("\n")));
     }
 
+    // Reference http#repeated-requests: A request repeats an earlier request if both have the same method, path, query,
+    // headers and body. The proxy ignores the headers that have a new value in each attempt: traces, request ids,
+    // dates, signatures and counts of retries. If both requests have the same idempotency key, the proxy ignores all
+    // other headers.
     /** {@return whether this request repeats another request} A key counts more than a login, which a client can renew between two attempts. */
     boolean repeats(RequestIdentity earlier) {
         return hasKeyOf(earlier)

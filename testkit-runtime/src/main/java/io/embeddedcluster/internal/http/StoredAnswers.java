@@ -52,6 +52,19 @@ final class StoredAnswers {
         return Set.copyOf(repeatedMoments);
     }
 
+    // Reference http#repeated-requests: a read, such as a `GET` | a fault has lost the first answer | the first answer
+    // Reference http#repeated-requests: a `PUT` | a fault has lost the first answer. It also answers if the first `PUT`
+    // has succeeded, and the same client has not written to this path since | the first answer
+    // Reference http#repeated-requests: a `DELETE` | a fault has lost the first answer. It also answers if the first
+    // `DELETE` has succeeded, and the same client has not written to this path since | 404 if the first request has
+    // succeeded, and else the first answer
+    // Reference http#repeated-requests: a write with an [idempotency key](#idempotency-keys) | a fault has lost the
+    // first answer, or the first request has succeeded | the first answer. If the same client reuses the key with
+    // another body, the status 422
+    // Reference http#repeated-requests: any other `POST` or `PATCH` | never | the stub sees it twice, as the real
+    // service would
+    // Reference http#repeated-requests: If a broker delivers a message twice, your application may send the same `GET`
+    // twice, and both reach the stub. So let the stub answer a read any number of times.
     /** {@return the answer to an earlier request, if the link must answer this request by itself} The stub can still be busy with it. */
     Optional<Answer> find(HttpCall call) {
         return latest(call.identity()::repeats)
@@ -65,6 +78,11 @@ final class StoredAnswers {
                 .findFirst();
     }
 
+    // Reference http#repeated-requests: Some applications send the same successful write twice even without a fault,
+    // and their tests expect both calls at the stub. An exploration notices this in its runs without faults. For such a
+    // write, the proxy answers a repeat only if a fault has lost the first answer.
+    // Reference http#repeated-requests: A proxy that you have added with `world.httpLink` always answers the repeat of
+    // a successful idempotent write, even if your application also repeats this write without a fault.
     private boolean countsRepeat(HttpCall call) {
         if (repeatedMoments.size() < MOST_ANSWERS) {
             repeatedMoments.add(call.moment());

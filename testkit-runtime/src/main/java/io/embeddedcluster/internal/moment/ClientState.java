@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  * have the state.
  */
 public enum ClientState {
+    // Reference faults-by-name#faults-at-the-start-and-in-idle-time: An exploration injects faults while your
+    // application has nothing to do. At this moment, named `IDLE_TIME`, it tries `kill-instance-before`,
+    // `restart-server-before`, `expire-session-before`, `outage`, `long-outage` and `outage-of-client`.
     /** A client has been silent for some time. */
     IDLE_TIME;
 

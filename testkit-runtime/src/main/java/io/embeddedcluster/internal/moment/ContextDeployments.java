@@ -24,12 +24,20 @@ import java.util.stream.Stream;
  */
 public final class ContextDeployments {
 
+    // Reference faults-by-name#faults-of-a-spring-application: at a delivery or a write | `restart-context` | [the
+    // beans stop as in a normal shutdown](spring.md#restarts), and start again
     /** The name of the restart. */
     public static final String RESTART = "restart-context";
 
+    // Reference faults-by-name#faults-of-a-spring-application: at a write | `second-replica`, only if you [ask for it
+    // with `also`](../explore.md#choose-the-faults) | [a second copy of the application
+    // starts](spring.md#the-second-replica) on the same servers, and overtakes the write of the first copy
     /** The name of the fault that runs the application twice. */
     public static final String SECOND_REPLICA = "second-replica";
 
+    // Reference faults-by-name#faults-of-a-spring-application: at a write, commit or acknowledgement |
+    // `replace-context`, only if you [ask for it with `also`](../explore.md#choose-the-faults) | [the application
+    // crashes and loses all state in its memory](spring.md#a-new-context). It then starts in a new Spring context
     /** The name of the fault after which a new context runs the application. */
     public static final String REPLACEMENT = "replace-context";
 

@@ -29,6 +29,11 @@ record ContextFaults(Moments moments, HostedApplication application) {
     private static final String KILLED =
             "the listeners and producers of the application context were killed and started again";
 
+    // Reference faults-by-name#faults-of-a-spring-application: at a request, except a read | `kill-context-before`,
+    // `kill-context-after` | [the message listeners of the application are killed](spring.md#kills) just before or just
+    // after this request, and start again
+    // Reference faults-by-name#faults-of-a-spring-application: at a request, except a read | `pause-context` | the
+    // application pauses until the servers take it for dead, and then goes on
     /** {@return the faults at the requests to one member} An application with instances gets its kills there. */
     Stream<FaultType> all(ClusterParts member, Predicate<String> requests) {
         SystemFaults system = member.systemFaults();

@@ -44,6 +44,8 @@ public final class FaultCatalog {
 
     private FaultCatalog() {}
 
+    // Reference faults-by-name#faults-of-requests-and-servers: With real RabbitMQ nodes, you can use only the faults of
+    // this page. With real Kafka, you cannot use `end-locks`, which takes records away from a member of a share group.
     /** {@return the faults at the requests to one member} */
     static List<FaultType> ofRequests(Moments moments, ClusterParts member) {
         Set<Capability> capabilities = member.engine().capabilities();
@@ -86,6 +88,17 @@ public final class FaultCatalog {
                         .with(SPARES_INPUT));
     }
 
+    // Reference faults-by-name#faults-of-instances: at an effect | `add-instance` | one more instance of the
+    // application starts. If the effect comes from a Kafka consumer, the consumer is held in the middle of its work
+    // until it has learned of the new group member
+    // Reference faults-by-name#faults-of-instances: at an effect | `restart-instance` | the instance shuts down
+    // normally, and starts again
+    // Reference faults-by-name#faults-of-instances: at an effect | `add-instances` | as with `add-instance`, but the
+    // new instance stops again, and this happens twice
+    // Reference faults-by-name#faults-of-instances: at an effect | `restart-instances` | all instances shut down
+    // normally and start again, one after the other
+    // Reference faults-by-name#faults-of-instances: A test with ZeroMQ cannot use `add-instance` or `add-instances`,
+    // because only one socket can bind a port.
     /** {@return the faults at an effect, and at the start of an application} If instances can listen, a second instance would find its port taken. */
     static List<FaultType> ofEffects(Moments moments) {
         List<ClusterParts> members = moments.members();
@@ -119,6 +132,18 @@ public final class FaultCatalog {
                 .toList();
     }
 
+    // Reference faults-by-name#faults-of-requests-and-servers: at any request | `lose-request` | the connection is
+    // reset before the server has handled the request
+    // Reference faults-by-name#faults-of-requests-and-servers: at any request | `lose-answer` | the server handles the
+    // request, but the connection is reset before the client gets the answer
+    // Reference faults-by-name#faults-of-requests-and-servers: at any request | `close-after` | the server handles the
+    // request, and then closes the connection normally, without an answer
+    // Reference faults-by-name#faults-of-requests-and-servers: at any request | `late-answer`, `very-late-answer` | the
+    // answer is 0.5 s late, or 5 s with `very-late-answer`. If the client closes its connection meanwhile,
+    // `very-late-answer` ends early with Kafka, ZooKeeper, Redis, and services behind the testkit's proxy
+    // Reference faults-by-name#faults-of-requests-and-servers: when a server delivers a message | `lose-message`,
+    // `late-message` | With `lose-message`, the connection is reset, and the client does not get the message. With
+    // `late-message`, the message is 0.5 s late
     /** A system without servers, such as ZeroMQ, gets none of these faults, and names its own. */
     private static Stream<FaultType> ofConnections() {
         return Stream.of(
@@ -145,6 +170,14 @@ public final class FaultCatalog {
                         .with(LEAVES_NO_TRACE, SPARES_INPUT, SUITS_START));
     }
 
+    // Reference faults-by-name#faults-of-instances: at a request or an effect | `kill-instance-before`,
+    // `kill-instance-after` | the instance is killed just before or just after this request or effect, and starts again
+    // Reference faults-by-name#faults-of-instances: at a request or an effect | `kill-instance-unnoticed` | the
+    // instance is killed and starts again. The servers do not notice its death for 2 s, so the new instance meets the
+    // sessions and locks of the old instance
+    // Reference faults-by-name#faults-of-instances: at a request or an effect | `pause-instance-before`,
+    // `pause-instance-after` | the instance pauses just before or just after this request or effect, as in a long
+    // garbage collection. It goes on when the other instances have taken over its work
     /** @param ofKill for a request, which must not go on when its instance is dead */
     private static Stream<FaultType> ofInstances(Predicate<String> apis, int rank, Optional<Verdict> ofKill) {
         String killed = "{instance} was killed";

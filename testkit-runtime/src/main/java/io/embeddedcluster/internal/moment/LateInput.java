@@ -47,6 +47,14 @@ public final class LateInput {
         return NAME.contains(part);
     }
 
+    // Reference faults-by-name#late-input: when the thread of the test sends a message (the moment `INPUT`) |
+    // `late-input` | the testkit delays this send until another fault has come, for at most 15 s, or 20 s with RabbitMQ
+    // or JMS. In an ordinary test, this fault loads the testkit's Java agent
+    // Reference faults-by-name#late-input: An exploration adds `late-input` only if the test sends at least two
+    // messages from its own thread. The exploration must also [skip idle time](exploration.md#slower-modes).
+    // Reference faults-by-name#late-input: An exploration stops trying `late-input` if your test fails with a late last
+    // message even without another fault. If an outage or a restart breaks the late send, the exploration no longer
+    // combines `late-input` with such faults.
     static FaultType faultType(Moments moments) {
         return FaultType.before(NAME, 9, "the test stood still until another fault had struck", MOMENT::equals)
                 .with(LEAVES_NO_TRACE, NEEDS_NO_RECONNECT, SUITS_START)
@@ -68,6 +76,9 @@ public final class LateInput {
         struck.filter(fault -> !sparesSender(fault.hit().orElseThrow())).ifPresent(ArmedFault::awaitEnd);
     }
 
+    // Reference faults-by-name#late-input: If the other fault only delays or loses a request, or stalls a thread,
+    // `late-input` lets the test send its last message during this fault. Any other fault could break the send, so the
+    // test goes on only when the servers have recovered.
     /** The message can arrive while such a fault lasts. Each other fault could break the send. */
     private static boolean sparesSender(Hit hit) {
         return hit.has(LEAVES_NO_TRACE) || hit.has(STALLS_THREAD);

@@ -34,6 +34,8 @@ public final class MomentNames {
 
     private MomentNames() {}
 
+    // Reference faults-by-name#names-of-moments: a UUID or a hash code | topic `test-5f3a9c1e` | `test-#`
+    // Reference faults-by-name#names-of-moments: in a topic, a number of several digits | topic `test-4711` | `test-#`
     /** {@return a name without the parts that differ between two runs} Such a part can also be binary, as the length of a serialized key is. */
     static String general(String name) {
         if (name.length() > MOST_REMEMBERED_CHARS) {
@@ -49,6 +51,13 @@ public final class MomentNames {
         return quotable(GENERATED.matcher(Secrets.hide(name)).replaceAll("#"));
     }
 
+    // Reference faults-by-name#names-of-moments: in a topic, a single digit that is the same in each run | topic
+    // `orders-1` | `orders-1`, unchanged
+    // Reference faults-by-name#names-of-moments: in a key or znode, each number that is not inside a word | key `e2e:7`
+    // | `e2e:#`
+    // Reference faults-by-name#names-of-moments: Your test can have two topics that differ only in a number, such as
+    // `retry-1000` and `retry-2000`. The testkit does not replace these numbers by `#`, provided that each run uses the
+    // same two names.
     /**
      * Returns a {@link #general} name that keeps its short numbers.
      *
@@ -90,6 +99,8 @@ public final class MomentNames {
         return readable(name).replace('"', '?').replace('\\', '?');
     }
 
+    // Reference faults-by-name#names-of-moments: binary data | a serialized key | `[bytes]`
+    // Reference faults-by-name#names-of-moments: the text after the first 80 characters | a long key | `[...]`
     /** {@return a name with a mark for its secrets, for its binary parts, and for an end that is cut off} */
     public static String readable(String whole) {
         String name = Secrets.hide(whole);

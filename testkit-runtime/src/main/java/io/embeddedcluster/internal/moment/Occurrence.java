@@ -18,6 +18,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+// Reference faults-by-name#moments: A kind of request is a moment, such as a send to the topic `orders`, or `INSERT
+// into shipments`. So is a call with which your application creates, changes, deletes or describes something through
+// Kafka's `Admin`.
+// Reference faults-by-name#moments: A delivery of a message to a client is a moment, and so is an
+// [effect](../checks.md#effects) that your application reports, such as a shipment.
+// Reference faults-by-name#moments: The start of the application is the moment `START`. Half a second in which the
+// application has nothing to do is the moment `IDLE_TIME`.
+// Reference faults-by-name#moments: A moment can occur several times in a run. If your application inserts five
+// shipments, `INSERT into shipments` occurs five times, and reports name these occurrences *call 1* to *call 5*.
+// Reference faults-by-name#moments: The testkit injects a fault into a request as a whole. So one request is one
+// moment, even if it names several keys or topics.
 /**
  * One request, response, message or effect, on one side of its moment.
  *
@@ -184,6 +195,9 @@ public record Occurrence(
                 : subjects().stream().map(this::stepName).distinct().toList();
     }
 
+    // Reference faults-by-name#names-of-moments: If the name of a topic, key or client is random in a way that the
+    // table does not cover, the testkit leaves it out of the moment's name. For example, the moment `PRODUCE`, without
+    // a topic, stands for the writes to all topics.
     /** {@return the name of the moment with any subject} */
     public String wideName() {
         return request.api() + actor();
@@ -199,6 +213,12 @@ public record Occurrence(
         return moment.equals(widestName()) || isName(moment, wideName());
     }
 
+    // Reference faults-by-name#moments: Several methods of your application can make the same kind of write, and each
+    // method can handle an error differently. So if two to six methods make this write, an exploration tries its faults
+    // on each method separately. The name of the moment then ends with the method, as in `UPDATE jobs in Worker.book`.
+    // This does not work for sends to Kafka, because a producer joins the records of all methods in one request.
+    // Reference faults-by-name#moments: A name without a method, such as `UPDATE jobs`, selects the requests of all
+    // methods. This also works in `accepted-finds.txt`.
     /** {@return whether a moment with this name stands for this occurrence} */
     public boolean isOf(String moment) {
         return moment.startsWith(request.api())

@@ -22,6 +22,8 @@ final class StalledThread {
 
     private static final String NAME = "stall-thread";
 
+    // Reference faults-by-name#a-stalled-thread: A lock with a lease of more than 90 s does not expire during the
+    // fault. To test its expiry, configure a shorter lease for the test.
     /** Longer than the usual leases. All other threads work meanwhile, so each further minute would cost the time of several other cases. */
     private static final Duration LENGTH = LongFaults.ABSENCE;
 
@@ -30,6 +32,9 @@ final class StalledThread {
 
     private StalledThread() {}
 
+    // Reference faults-by-name#a-stalled-thread: While the thread stands still, other threads go on sending heartbeats
+    // and renewing locks. The thread stops before its call begins, so no timeout of this call runs out. The write
+    // arrives late, and succeeds.
     /** {@return the fault at an effect or at the call of a client, which the calling thread itself announces} */
     static FaultType onCallingThread() {
         return faultType(Predicate.not(FaultType.START::equals)).does(context -> context.sleep(LENGTH));
@@ -41,6 +46,8 @@ final class StalledThread {
                 .does(context -> holdReader(context, moments.callers().threads().orElseThrow()));
     }
 
+    // Reference faults-by-name#long-faults: `stall-thread` | [one thread of the application stands
+    // still](#a-stalled-thread) for 90 s, just before it writes or reports an [effect](../checks.md#effects)
     private static FaultType faultType(Predicate<String> apis) {
         String story =
                 "the calling thread stood still for " + LongFaults.words(LENGTH) + ", while all other threads went on";
@@ -61,11 +68,19 @@ final class StalledThread {
         }
     }
 
+    // Reference faults-by-name#a-stalled-thread: To stall a request in an ordinary test, the testkit loads its [Java
+    // agent](operating-systems.md#the-agent-in-the-jvm-of-the-test), which sees the threads of all tests. So do not run
+    // this test in parallel with other tests.
     /** {@return whether a fault must stop the thread of a request} */
     static boolean needsAgent(ArmedFault.Aim aim) {
         return aim.fault().equals(NAME) && !aim.moment().startsWith(FaultType.EFFECT);
     }
 
+    // Reference faults-by-name#a-stalled-thread: The fault can stall an effect, a JDBC statement, a command of Jedis or
+    // Lettuce, and a send to Kafka, RabbitMQ, JMS or RocketMQ. It never stalls calls of Redisson and ZooKeeper, the
+    // thread of the test, or the event loops of Netty.
+    // Reference faults-by-name#a-stalled-thread: An exploration tries the fault only if at least two threads of the
+    // application call a client or report effects. It never stalls a `COMMIT`.
     /** {@return whether an occurrence counts for the fault} A write that has counted at its call must not count again at its server. */
     static boolean countsAt(Moments moments, Occurrence write) {
         return moments.callers()

@@ -61,6 +61,9 @@ final class Project {
         this.ofTest = outputOf(test);
     }
 
+    // Reference faults-by-name#modules: The testkit treats a jar from a Maven repository as a module of your project
+    // only if its classes have the same root package as the test, such as `com.shop`. Any other jar is a library. A
+    // call that a library makes belongs to the code of yours that has called the library.
     Origin originOf(Class<?> type) {
         String location = location(type).map(URL::toString).orElse("");
         if (location.equals(location(test).map(URL::toString).orElse(""))) {
@@ -122,6 +125,18 @@ final class Project {
         return roles.computeIfAbsent(output, this::decide);
     }
 
+    // Reference faults-by-name#modules: the test sources of any module, Gradle's test fixtures, or a jar with the
+    // classifier `tests` or `test-fixtures` | the test, so it gets no faults | no
+    // Reference faults-by-name#modules: the main sources of the test's module, or a module on which these main sources
+    // depend | the application, so it gets faults | no
+    // Reference faults-by-name#modules: a module on which only the tests depend, with Maven's scope `test` or with
+    // `testImplementation` | the test, so it gets no faults | yes
+    // Reference faults-by-name#modules: a module or source set that uses a test library, such as JUnit, AssertJ,
+    // Mockito or Testcontainers | the test, so it gets no faults | yes
+    // Reference faults-by-name#modules: a dependency with the scope `compile`, `runtime` or `implementation`, if the
+    // test's own module contains only tests | the application, so it gets faults | no
+    // Reference faults-by-name#modules: any other module or source set | the application, so it gets faults | yes, as a
+    // guess
     private Role decide(Output output) {
         boolean isOwn = isInModuleOfTest(output);
         if (output.isOfTests() || (isOwn && ofTest.orElseThrow().sourceSet().equals(output.sourceSet()))) {
@@ -133,6 +148,9 @@ final class Project {
         return isOwn ? Role.APPLICATION : ofOtherModule(output);
     }
 
+    // Reference faults-by-name#modules: A module that contains only tests often gives all its dependencies the scope
+    // `test`, even the application. So in such a module, the testkit treats a dependency with the scope `test` as a
+    // helper only if another module of your project has a scope such as `compile`.
     /** A module that has only tests often gives the application and its helpers the same scope. */
     private Role ofOtherModule(Output output) {
         if (scopes == null) {
@@ -153,6 +171,12 @@ final class Project {
         return scopes.isForMain(output) ? Role.APPLICATION : Role.UNKNOWN;
     }
 
+    // Reference faults-by-name#a-module-on-the-wrong-side: it treats a part of your application as a test helper | The
+    // calls of this module get no faults, so a bug there stays hidden. Only the beans of a `@SpringBootApplication`
+    // still get faults | give the module the scope `compile` or `runtime`, or use `implementation` in Gradle
+    // Reference faults-by-name#a-module-on-the-wrong-side: it treats a test helper as a part of your application | A
+    // fault can lose the input that the helper sends, and you get a wrong bug report | give the helper the scope
+    // `test`, and the application a scope such as `compile`. Or move the helper into test fixtures or a `test-jar`
     /** {@return sentences that name the code whose role the testkit has concluded or guessed so far} */
     synchronized List<String> remarks() {
         return Stream.of(Role.values())

@@ -42,6 +42,21 @@ public final class StubLink {
         return new StubLink(name, address, seed, new HttpStub((peer, method, target) -> false), false);
     }
 
+    // Reference http#stubs-and-clients: Stubs | WireMock, MockWebServer, MockServer, and the JDK's `HttpServer` if the
+    // test's own code starts it
+    // Reference http#stubs-and-clients: Clients | the JDK's `HttpClient` and `HttpURLConnection`, Apache's HttpClient,
+    // OkHttp and Reactor Netty, also below a framework
+    // Reference http#stubs-and-clients: Traffic | HTTP/1.1 on loopback, to a stub in the JVM of the test
+    // Reference http#stubs-and-clients: The exploration must run in its own JVMs
+    // ([workers](exploration.md#slower-modes)), as it does by default. It uses no workers for an `@ExploreTest` whose
+    // class has an `@AfterAll` method. For such a class, set `embeddedcluster.explore.workers`.
+    // Reference http#stubs-and-clients: Other clients and stubs get no proxy, and the summary of the exploration names
+    // their traffic.
+    // Reference http#stubs-and-clients: For a stub in a container, for another client, or for an exploration without
+    // workers, [call `world.httpLink`](../http.md#in-a-plain-test). With this call, you can also inject [the faults of
+    // the network](../faults.md#network).
+    // Reference http#stubs-and-clients: With `embeddedcluster.explore.time=real`, Reactor Netty can use its native
+    // transport, whose connections get no faults. To prevent this, pass `-Dio.netty.transport.noNative=true`.
     /** {@return a link to which the agent leads the connections of an unchanged test} None of its faults draws a random number. */
     public static StubLink automatic(String name, InetSocketAddress address, HttpStub.TestCalls ofTest) {
         return new StubLink(name, address, 1, new HttpStub(ofTest), true);
@@ -57,6 +72,13 @@ public final class StubLink {
         return stub;
     }
 
+    // Reference http#calls-without-faults: No fault hits the calls to the web server of the application, to Docker, or
+    // to the testkit's own servers.
+    // Reference http#calls-without-faults: The calls that the application makes before the test method get no faults.
+    // Reference http#calls-without-faults: An exploration can [kill or pause your
+    // application](../faults.md#kill-your-application), but never at an HTTP call, because it cannot know which running
+    // copy of the application has made the call. For the same reason, it cannot block the HTTP calls of a killed copy:
+    // they can still reach the stub.
     /** Passes all further connections on to this address, and returns the address of the link. */
     public InetSocketAddress leadTo(InetSocketAddress address) {
         return engine.leadTo(address);
