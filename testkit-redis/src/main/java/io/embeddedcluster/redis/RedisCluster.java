@@ -182,7 +182,19 @@ public final class RedisCluster extends ForwardingCluster implements RunningClus
         return topology().replicasOf(master.address()).stream().map(this::node).toList();
     }
 
-    /** {@return what the clients have asked and were answered} It is off unless the test has asked for it, or calls {@link History#start()}. */
+    /**
+     * {@return what the clients have asked and were answered} It is off unless the test has asked for it, or calls {@link History#start()}.
+     *
+     * <p>The history records each command of a client as one operation. It does not record the messages to subscribers, or the commands
+     * inside a script. It keeps no password.
+     *
+     * <p>The operation of a command inside {@code MULTI} ends when its transaction ends. A failed script or {@code MIGRATE} has the outcome
+     * {@code INFO}, which means "unknown", because it may have written before it failed. If the server has refused it, as with
+     * {@code NOSCRIPT} or {@code MOVED}, the outcome is {@code FAIL}.
+     *
+     * <p>A reliable queue moves each job to a processing list, as with {@code BLMOVE}, and removes it there when the work is done. The
+     * history records the move as the delivery of the job, and the removal as its acknowledgement.
+     */
     @Override
     public History history() {
         return engine.history();

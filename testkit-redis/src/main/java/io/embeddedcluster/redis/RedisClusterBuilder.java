@@ -53,6 +53,7 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
     /** The configs that follow from the number of servers. */
     private static final Set<String> OWN_CONFIGS = Set.of("cluster-enabled", "replicaof");
 
+    // Reference redis#defaults-and-times: `cluster-node-timeout` | 15 s | 1 s
     private final Map<String, String> config = new TreeMap<>(Map.of("cluster-node-timeout", "1000"));
     private final Map<String, String> sentinelConfig = new TreeMap<>();
     private final List<Login> logins = new ArrayList<>();
@@ -112,6 +113,13 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
     /**
      * Sets a config of all sentinels: {@code quorum}, {@code down-after-milliseconds}, {@code failover-timeout}, {@code parallel-syncs},
      * {@code requirepass}, {@code master-name}, {@code resolve-hostnames}, {@code announce-hostnames} or {@code rename-command}.
+     *
+     * <p>By default, the quorum is the majority of the sentinels, and the name of the master is {@code mymaster}.
+     * {@code down-after-milliseconds} is 1 s instead of Redis's 30 s, and {@code failover-timeout} is 2 s instead of 180 s.
+     *
+     * <p>To make the sentinels report {@code localhost} instead of an IP address, turn on {@code resolve-hostnames} and
+     * {@code announce-hostnames}, and give the servers the config {@code replica-announce-ip=localhost}. The sentinels then use this name
+     * for all nodes.
      */
     public RedisClusterBuilder sentinelConfig(String name, String value) {
         sentinelConfig.put(name, withEarlierRenames(sentinelConfig, name, value));
@@ -126,6 +134,9 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
 
     /**
      * Adds a user to all servers. Then all clients must log in.
+     *
+     * <p>The user {@code default} is then off, unless you declare it or set {@code requirepass}. The replicas, the sentinels and the
+     * testkit itself log in as the user {@code testkit}.
      *
      * @param acls rules of {@code ACL SETUSER}, such as {@code ~cart:* +@read +@write}. A user without rules may do everything
      * @throws IllegalArgumentException if a rule is wrong, or if the name is taken
@@ -287,8 +298,12 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
                             + " (expected: one master without a cluster, and at least one replica that they can promote)");
         }
         Map<String, String> all = new TreeMap<>(config);
+        // Reference redis#defaults-and-times: `appendfsync` without `appendonly` | has no effect | turns the
+        // append-only file on
         all.putIfAbsent("appendonly", config.containsKey("appendfsync") ? "yes" : "no");
         // A server that has an append-only file never loads a snapshot.
+        // Reference redis#defaults-and-times: the default of `save`, if the append-only file is on | snapshots stay on
+        // | snapshots are off. To get them, set `save`, as in `"save=3600 1"`
         if ("no".equalsIgnoreCase(all.get("appendonly"))) {
             all.putIfAbsent("save", SAVE_POINTS);
         }

@@ -14,7 +14,12 @@ import io.embeddedcluster.redis.internal.wire.Bytes;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Injects faults into the requests of one command. Immutable. Threading: any thread but an event loop. */
+/**
+ * Injects faults into the requests of one command. Immutable. Threading: any thread but an event loop.
+ *
+ * <p>{@code closeAfter()} closes the connection after the command has run. Lettuce then sends the command again, so an {@code INCR} counts
+ * twice.
+ */
 public final class RedisCommandFaults extends ForwardingRequestFaults<RedisCommandFaults>
         implements RequestFaults<RedisCommandFaults> {
 

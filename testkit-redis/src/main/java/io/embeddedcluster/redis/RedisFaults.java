@@ -38,6 +38,9 @@ public final class RedisFaults extends ForwardingClusterFaults implements Cluste
      * lasts, clients get {@code ASK} for moved and new keys, and {@code TRYAGAIN} for a command whose keys are on both masters. Closing the fault
      * completes the move, and then clients get {@code MOVED}. If one of the two masters is down or cut off at that time, the slot stays half moved.
      *
+     * <p>If the slot has stayed half moved, the testkit writes the event {@code operation-unfinished} into the journal. To complete the
+     * move, call this method again.
+     *
      * @param slot 0 to 16383, as {@link RedisCluster#slotOf} returns it
      * @return the fault, which has fired once
      * @throws IllegalArgumentException if the target is not another running master
@@ -52,6 +55,10 @@ public final class RedisFaults extends ForwardingClusterFaults implements Cluste
      * FAILOVER}: clients get {@code MOVED}, and the new roles stay. Without a cluster, this is {@code FAILOVER}: writes get {@code READONLY} until
      * the fault is closed, and then the master gets its role back.
      * With sentinels, this is {@code SENTINEL FAILOVER}: the new roles stay, and the writes that the former master still accepts are lost.
+     *
+     * <p>With sentinels, the former master accepts writes for about one more second. Without a cluster or sentinels, writes wait up to a
+     * second before they get {@code READONLY}. If the master cannot get its role back because a server is down, the testkit writes the
+     * event {@code operation-unfinished} into the journal.
      *
      * @return the fault, which has fired once
      * @throws IllegalArgumentException if the node is not a running master with a running replica

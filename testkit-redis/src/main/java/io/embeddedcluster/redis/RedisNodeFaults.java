@@ -46,13 +46,20 @@ public final class RedisNodeFaults {
         return general.slowDown(factor);
     }
 
-    /** Selects the messages that this server sends to subscribers, and the invalidations for the caches of clients. */
+    /**
+     * Selects the messages that this server sends to subscribers, and the invalidations for the caches of clients.
+     *
+     * <p>On a sentinel, this selects the events that the sentinel publishes, such as {@code +switch-master}. If Lettuce misses this event,
+     * it can still learn of the new master from {@code +role-change} or {@code +sdown}.
+     */
     public MessageFaults messages() {
         return general.messages();
     }
 
     /**
      * Selects the requests of one command.
+     *
+     * <p>You cannot select a subcommand, such as {@code CLUSTER SLOTS}. The fault never hits the commands that sentinels send to servers.
      *
      * @param name the first word of the command, as in {@code SET} or {@code CLUSTER}
      * @throws IllegalArgumentException if the servers have no such command
@@ -75,6 +82,8 @@ public final class RedisNodeFaults {
      * Makes the server give clients its present answers to {@code CLUSTER SLOTS}, {@code CLUSTER SHARDS} and {@code CLUSTER NODES}, whatever happens
      * to the cluster later. The server still takes part in failovers, and its redirections name the true master. The fault stays when the server
      * restarts. It does not change these commands inside a transaction or a script.
+     *
+     * <p>A client can ask any server for the topology, so inject this fault on all servers.
      *
      * @return the fault, which fires with each such answer
      * @throws IllegalStateException if the servers are no cluster, or if this server is down or paused

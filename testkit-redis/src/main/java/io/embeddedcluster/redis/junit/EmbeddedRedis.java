@@ -29,10 +29,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>Methods and constructors can have parameters of these types: {@link io.embeddedcluster.redis.RedisCluster}; of Jedis, {@code
- * JedisCluster}, {@code JedisSentinelPool} and {@code JedisPooled}; of Lettuce, {@code RedisClusterClient}, {@code RedisClient}, {@code StatefulRedisClusterConnection}
- * and {@code StatefulRedisConnection} of strings. The clients come from your own project, with its version and the defaults of the client.
- * They are closed after the test.
+ * <p>Methods and constructors can have a parameter of the type {@link io.embeddedcluster.redis.RedisCluster}, and parameters of these clients:
+ *
+ * <ul>
+ *   <li>For a cluster: {@code JedisCluster} and {@code RedisClusterClient} of Jedis, or {@code RedisClusterClient} and
+ *       {@code StatefulRedisClusterConnection} of Lettuce.
+ *   <li>For one server: {@code JedisPooled} and {@code RedisClient} of Jedis, or {@code RedisClient} and {@code StatefulRedisConnection} of Lettuce.
+ *   <li>For sentinels: {@code JedisSentinelPool}, {@code JedisSentineled} and {@code RedisSentinelClient} of Jedis, or {@code RedisClient} and
+ *       {@code StatefulRedisConnection} of Lettuce.
+ * </ul>
+ *
+ * <p>The connections of Lettuce have strings as keys and values. The clients come from your own project, with its version and the defaults of the
+ * client. They are closed after the test.
  */
 @Documented
 @Inherited
@@ -62,7 +70,10 @@ public @interface EmbeddedRedis {
     /** {@return whether the clients of servers and sentinels must use TLS; injected clients trust the nodes} */
     boolean tls() default false;
 
-    /** {@return the users as which clients must log in; injected clients log in as the first user} */
+    /**
+     * {@return the users as which clients must log in; injected clients log in as the first user}
+     * {@link io.embeddedcluster.redis.RedisClusterBuilder#user} says which other users the servers have.
+     */
     RedisUser[] users() default {};
 
     /** {@return when the servers sync their append-only files} With the default, they have these files only if {@link #config} has {@code appendonly=yes}. */

@@ -37,6 +37,11 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
 
     private static final String REPLICATED = "a master with a replica";
 
+    // Reference redis#faults-by-name: a write | `answer-loading` | the server refuses the write with the error
+    // `LOADING`
+    // Reference redis#faults-by-name: an [effect](../checks.md#effects) that the application reports, such as a
+    // shipment | `expire-keys` | all keys with at most a minute to live expire, as if the application had paused for
+    // this time
     List<FaultType> all() {
         Predicate<String> writes = api -> adapter.traffic().role(api).isWrite();
         List<FaultType> faultTypes = new ArrayList<>(List.of(
@@ -80,6 +85,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
         if (operator.plan().serverCount() == 1 && !operator.plan().isCluster()) {
             faultTypes.add(loseData());
         }
+        // Reference redis#faults-by-name: a request to a Redis Cluster with several masters | `move-slot` | the slot of
+        // the key moves to another master, so the request gets `ASK` or `TRYAGAIN`
         if (operator.plan().masterCount() > 1) {
             faultTypes.add(FaultType.before(
                             "move-slot",
@@ -97,6 +104,16 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
         return faultTypes;
     }
 
+    // Reference redis#faults-by-name: a write, or a command that receives a message | `lose-data` | a single Redis
+    // server restarts empty, without its keys, consumer groups and scripts
+    // Reference redis#faults-by-name: An exploration tries `lose-data` in two situations: you ask for it with
+    // [`also`](../explore.md#choose-the-faults), or [the exploration has turned on persistence for a Redis
+    // container](drop-in.md#redis) that has none.
+    // Reference redis#faults-by-name: A Redis without persistence does not need `lose-data`, because each kill already
+    // empties it. A Redis Cluster and a server with replicas never get this fault.
+    // Reference redis#faults-by-name: After `lose-data`, your test is expected to miss the lost data, and this alone is
+    // no bug. The testkit reports a bug only if the application never works again. For example, Redis keeps answering
+    // `NOGROUP` or `NOSCRIPT` until the test ends, or no client receives the new messages.
     /** The data is gone at any moment, so a read shows nothing that a write or a receipt does not show. */
     private FaultType loseData() {
         Set<RequestRole> work = Set.of(RequestRole.WRITES, RequestRole.SENDS, RequestRole.RECEIVES);
@@ -114,6 +131,10 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                 });
     }
 
+    // Reference redis#faults-by-name: a write | `fail-over` | a replica becomes the master just before the write. The
+    // old master answers the write with `MOVED` in a Redis Cluster, and otherwise with `READONLY`. With sentinels, it
+    // closes the connection instead
+    // Reference redis#faults-by-name: a write | `lag-replicas` | the replicas fall 1 s behind the master
     private List<FaultType> ofReplicas(Predicate<String> writes) {
         boolean hasSentinels = operator.plan().hasSentinels();
         List<FaultType> faultTypes = new ArrayList<>(List.of(
@@ -125,6 +146,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                         .does(this::lagReplicas)
                         .scheduledAs(ApplicationFault.LAG_REPLICA, REPLICATED, this::lagOneReplica)
                         .with(LEAVES_NO_TRACE)));
+        // Reference redis#faults-by-name: a write | `lose-master` | the master dies before its replicas have the write.
+        // This fault needs sentinels, or at least three masters
         if (hasSentinels || operator.plan().masterCount() >= 3) {
             faultTypes.add(FaultType.before(
                             "lose-master",
@@ -134,6 +157,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                     .does(this::loseMaster)
                     .with(SPARES_INPUT, FaultType.Trait.LOSES_SILENTLY));
         }
+        // Reference redis#faults-by-name: a write | `cut-off-master` | the master loses its connections to all other
+        // nodes. It keeps answering its clients while the sentinels replace it. This fault needs sentinels
         if (hasSentinels) {
             faultTypes.add(FaultType.before(
                             "cut-off-master",
@@ -146,6 +171,10 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
         return faultTypes;
     }
 
+    // Reference redis#faults-by-name: a request with a key | `evict-key` | Redis acts as if its memory were full, and
+    // evicts the key of the request if the `maxmemory-policy` allows this
+    // Reference redis#faults-by-name: an [effect](../checks.md#effects) that the application reports | `evict-keys` |
+    // Redis acts as if its memory were full, and evicts all keys that the `maxmemory-policy` allows to evict
     /** A policy says that production can evict keys, however little data the test has. */
     private List<FaultType> evictions() {
         if (operator.plan()

@@ -55,6 +55,8 @@ public final class RedisFindings {
         this.causes = new CauseSearch(journal.entries(), CAUSES, Set.of());
     }
 
+    // Reference redis#findings-of-a-history: `two-masters`, `diverged-replica` | the servers have [broken a
+    // guarantee](kafka-catalogue.md#anomalies)
     /**
      * Returns the findings, the most serious first.
      *
@@ -96,6 +98,8 @@ public final class RedisFindings {
                 .limit(MAX_OF_A_KIND)
                 .map(lost -> lostWrite(lost.getKey(), lost.getValue()))
                 .toList());
+        // Reference redis#findings-of-a-history: `incomplete-history` | some writes could not be checked, because no
+        // running master has their data
         if (!unchecked.isEmpty()) {
             String reason = "no running master has the data of " + unchecked.size()
                     + " acknowledged writes, so they were not checked";
@@ -104,6 +108,8 @@ public final class RedisFindings {
         return findings;
     }
 
+    // Reference redis#findings-of-a-history: `lost-write` | an acknowledged write is gone, which [Redis often
+    // allows](../redis.md#what-survives)
     /** The ledger has whole milliseconds, so the finding lasts until the end of the millisecond. */
     private Finding lostWrite(AcknowledgedWrite write, Loss loss) {
         long endMicros = Math.min(microsOf(loss.millis() + 1), journal.nowMicros());
@@ -118,6 +124,7 @@ public final class RedisFindings {
                 causes.of(loss.write().story(), microsOf(write.millis()), endMicros));
     }
 
+    // Reference redis#findings-of-a-history: `evicted-key` | Redis has evicted a key
     private Finding evictedKey(WriteLedger.Eviction eviction) {
         long micros = Math.min(microsOf(eviction.millis() + 1), journal.nowMicros());
         return new Finding(

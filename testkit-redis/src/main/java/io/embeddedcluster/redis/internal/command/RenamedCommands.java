@@ -17,12 +17,16 @@ import java.util.Set;
  */
 public record RenamedCommands(Map<String, String> newNames) {
 
+    // Reference redis#renamed-commands: The config `rename-command` takes pairs of a command and its new name. So
+    // `config = "rename-command=KEYS '' CONFIG tune"` disables `KEYS`, and renames `CONFIG`.
     public static final String SETTING = "rename-command";
 
     /** Configs from production often disable these commands of Redis, which our servers do not have. */
     private static final Set<String> UNSERVED =
             Set.of("DEBUG", "LATENCY", "LOLWUT", "MODULE", "PFDEBUG", "PFSELFTEST", "SHUTDOWN", "SYNC");
 
+    // Reference redis#renamed-commands: You cannot rename `INFO`, `ROLE`, `CLUSTER`, the commands for subscriptions, or
+    // commands that replicas need.
     /** Redis sends these commands to other servers and to its append-only file under their original names, and would lose data without them. */
     private static final Set<String> OF_REPLICATION =
             Set.of(("AUTH DEL EXEC HDEL HPEXPIREAT HSET LMOVE LPOP MULTI PERSIST PEXPIREAT PING PSYNC REPLCONF"
@@ -97,6 +101,8 @@ public record RenamedCommands(Map<String, String> newNames) {
         return !newNames.isEmpty() && newNames.containsKey(request.get(0).text().toUpperCase(Locale.ROOT));
     }
 
+    // Reference redis#renamed-commands: Faults, histories and ACLs still use the original name of a command. Unlike in
+    // Redis, `MONITOR` and the slow log show the original name too.
     /** {@return the request of a client with the original name of its command} */
     public List<Bytes> original(List<Bytes> request) {
         if (newNames.isEmpty() || request.get(0).length() == 0) {

@@ -24,6 +24,8 @@ public final class HashOrder {
         this.multiplier = multiplier;
     }
 
+    // Reference redis#single-commands: `HGETALL`, `SMEMBERS` and similar commands, for a small hash or a small set of
+    // strings | return the elements in the order of a hash table. Redis does so only for large hashes and sets
     /** {@return the elements in this order} */
     public List<Bytes> of(List<Bytes> elements) {
         long[] places = new long[elements.size()];

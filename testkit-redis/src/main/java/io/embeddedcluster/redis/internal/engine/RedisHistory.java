@@ -68,6 +68,12 @@ final class RedisHistory extends EngineHistory {
         earlierCounts = ledger.writes().stream().collect(Collectors.toMap(NodeWrites::node, NodeWrites::count));
     }
 
+    // Reference redis#findings-of-a-history: `lost-message` | Redis has confirmed that it stored a job, but the job is
+    // gone
+    // Reference redis#findings-of-a-history: `lost-delivery` | a client took a job, but the reply never left the server
+    // Reference redis#findings-of-a-history: `duplicate-message` | a client has sent a job again, because the
+    // confirmation was lost
+    // Reference redis#findings-of-a-history: `redelivered-message` | a client has received a job again
     @Override
     protected List<Finding> ownFindings() {
         List<Finding> ofWrites = new RedisFindings(ledger, servers, live.journal()).after(earlierCounts);

@@ -56,6 +56,8 @@ final class ClusterPart implements LocalServer {
             Consumer<List<Effect>> repeat,
             Pause pause) {}
 
+    // Reference redis#cluster-and-sentinels: If our server loads keys whose slot belongs to another master, it keeps
+    // these keys, and answers `MOVED` for them.
     /** Makes the part of one run. */
     ClusterPart(Host host, NodeSetup setup, ClusterPlan.Seat seat, Server server) {
         this.history = server.copies().history();

@@ -24,6 +24,7 @@ import io.embeddedcluster.redis.internal.replication.FailoverCommand;
 import io.embeddedcluster.redis.internal.replication.ReplicationCommands;
 import io.embeddedcluster.redis.internal.slots.ClusterMember;
 
+// Reference redis#single-commands: `COMMAND DOCS`, `DEBUG`, `LATENCY`, `SCRIPT DEBUG`, `SHUTDOWN` | are missing
 /**
  * Gives a server its commands. Each command costs a new JVM a class, and each server some time at its start. So the table gets a group when a request
  * first needs it. The groups are small, because the request waits meanwhile, and a client that loses its patience sends the request again.

@@ -26,6 +26,8 @@ import java.util.random.RandomGenerator;
  */
 final class MemoryLimit {
 
+    // Reference redis#memory: For `MEMORY USAGE` and `maxmemory`, our servers estimate the size of keys and values. An
+    // empty server already uses 0.9 MB of `maxmemory`.
     /** observed: about the memory of an empty server of 7.2. */
     private static final long EMPTY_BYTES = 900_000;
 
@@ -68,6 +70,8 @@ final class MemoryLimit {
         }
     }
 
+    // Reference redis#memory: All eight values of `maxmemory-policy` work. But our eviction does not remember its
+    // earlier samples, so it evicts a recently used key a little more often than Redis does.
     private List<Candidate> sample() {
         List<Candidate> sample = new ArrayList<>();
         for (Keyspace database : policy().equals("noeviction") ? List.<Keyspace>of() : databases) {

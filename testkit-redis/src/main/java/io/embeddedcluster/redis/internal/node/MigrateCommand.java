@@ -57,6 +57,8 @@ final class MigrateCommand {
                 this::migrate);
     }
 
+    // Reference redis#cluster-and-sentinels: Our servers refuse `MIGRATE` in a transaction or script. While `MIGRATE`
+    // waits, the node still talks to other nodes.
     private Reply migrate(Call call) {
         MigrateOptions options = MigrateOptions.of(call);
         List<Bytes> keys = options.keys().stream()
@@ -65,6 +67,7 @@ final class MigrateCommand {
         if (keys.isEmpty()) {
             return new Reply.Status("NOKEY");
         }
+        // Reference redis#formats: `MIGRATE` to a server outside the cluster answers `IOERR`.
         NodeName target = directory
                 .find(options.host(), options.port())
                 .orElseThrow(() -> new CommandException(KeyTransfer.WRITING_FAILED));

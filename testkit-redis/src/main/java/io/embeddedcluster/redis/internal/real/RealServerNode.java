@@ -11,6 +11,8 @@ import io.embeddedcluster.redis.internal.node.RedisNode;
 import io.embeddedcluster.redis.internal.sentinel.SentinelSpec;
 import java.util.List;
 
+// Reference redis#real-servers: The testkit's proxy in front of each server handles TLS, so the real server sees plain
+// connections.
 /** The node in front of one real Redis server. Threading: the event loop of the node. */
 final class RealServerNode extends ProcessNode {
 

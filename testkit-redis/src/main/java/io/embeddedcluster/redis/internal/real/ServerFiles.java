@@ -38,6 +38,8 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
         }
     }
 
+    // Reference redis#real-servers: Sentinels, users and the configs of your test also work on real servers. The
+    // exceptions are `aof-sync-on-wait` and the configs `cluster-announce-…`.
     private List<String> config(int index, Path folder) {
         ServerPorts ports = servers.get(index);
         List<String> lines = new ArrayList<>(List.of(
@@ -123,6 +125,8 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
         return lines;
     }
 
+    // Reference redis#renamed-commands: On [real servers](#real-servers), `COMMAND` still lists a disabled command, and
+    // a fault cannot select a command by its new name.
     /** {@return the names of the commands on real servers} A disabled command gets a name, because checks and faults still need it. */
     static RenamedCommands renamedCommands(ServerPlan plan) {
         Map<String, String> names =

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
+// Reference redis#memory: Our master keeps its replication backlog for ever.
 /** The last part of the stream, for replicas that were away for a short time. */
 final class Backlog {
 

@@ -77,6 +77,8 @@ final class Handover {
         }
     }
 
+    // Reference redis#cluster-and-sentinels: `FAILOVER` turns a master into a replica of its successor. If it then
+    // cannot reach this successor, our server stays a replica. Redis makes it a master again.
     private void handOver(ReplicaLink replica) {
         replication.follow(replica.host(), (int) replica.port(), true);
         // The writes that have waited now get an error.

@@ -99,6 +99,8 @@ final class MasterLink {
     /** @param isHandover whether the master is still a replica, and this server has been its master so far */
     void connect(boolean isHandover) {
         if (state == State.CONNECT) {
+            // Reference redis#formats: If `REPLICAOF` names a server outside the cluster, the replication never starts.
+            // For clients, `PSYNC` is an unknown command.
             directory.find(masterHost, masterPort).ifPresent(name -> {
                 state = State.CONNECTING;
                 lastHeardMillis = host.clock().millis();

@@ -149,9 +149,13 @@ public final class Replication {
             data.history().begin(Reason.NEW_ID, history.id(), offset);
             backlog = new Backlog(offset + 1);
         }
+        // Reference redis#defaults-and-times: a master sends its first PING to a replica. Until then, clients ignore
+        // this replica | within 10 s | within 1 s
         if (replicas.isEmpty()) {
             intervals = 0;
         }
+        // Reference redis#defaults-and-times: a master begins the full synchronization of a replica | after 5 s | at
+        // once
         boolean continues = history.includes(wantedId, wantedOffset) && backlog.reachesTo(wantedOffset);
         ReplicaLink replica = new ReplicaLink(this, stream, address, offset + 1, continues);
         if (continues) {

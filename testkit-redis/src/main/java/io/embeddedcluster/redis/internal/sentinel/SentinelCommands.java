@@ -33,6 +33,7 @@ public record SentinelCommands(Sentinel sentinel) {
         return name.matches("(?i)sentinel|role") || OF_SERVERS.contains(name.toLowerCase(Locale.ROOT));
     }
 
+    // Reference redis#single-commands: `SENTINEL MONITOR`, `SENTINEL SET`, `SENTINEL RESET` | are missing
     /** Adds the commands, and keeps the other commands of a server out of the table. */
     public void addTo(CommandTable table) {
         add(

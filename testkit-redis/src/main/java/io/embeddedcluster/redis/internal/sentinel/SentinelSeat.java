@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.sentinel;
 
 import java.util.List;
 
+// Reference redis#defaults-and-times: a new sentinel knows the other nodes | within seconds | at once
 /**
  * The configuration of a sentinel at its first start. The sentinel knows all nodes, as a real sentinel does after some seconds. All nodes have the same host.
  *

@@ -94,6 +94,8 @@ final class WatchedServer extends Peer {
     /** Makes a server follow the master. First the sentinel waits, because its own configuration can be out of date. */
     private void correct() {
         WatchedServer master = sentinel.master();
+        // Reference redis#clients-under-faults: If sentinels have replaced a master that was cut off, this master
+        // accepts writes until about a second after the network has healed.
         long patienceMillis = reportsMaster() ? 4 * spec.helloMillis() : spec.failoverTimeoutMillis();
         if (!isChosenMaster()
                 && !sentinel.failover.isRunning()
@@ -181,6 +183,8 @@ final class WatchedServer extends Peer {
             open.send("MULTI");
             open.send(spec.renamed().nameOf("SLAVEOF"), host, masterPort);
             open.send(spec.renamed().nameOf("CONFIG"), "REWRITE");
+            // Reference redis#clients-under-faults: When sentinels turn a master into a replica, or the reverse, this
+            // server closes the connections of its clients.
             open.send("CLIENT", "KILL", "TYPE", "normal");
             open.send("CLIENT", "KILL", "TYPE", "pubsub");
             open.send("EXEC");

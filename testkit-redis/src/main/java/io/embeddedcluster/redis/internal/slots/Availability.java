@@ -8,6 +8,8 @@ import io.embeddedcluster.redis.internal.slots.KnownNode.Health;
  */
 final class Availability {
 
+    // Reference redis#defaults-and-times: a new cluster serves keys | after 2 s | at once. Only a restarted master
+    // waits 2 s
     private static final long START_DELAY_MILLIS = 2_000;
     private static final long MIN_REJOIN_DELAY_MILLIS = 500;
     private static final long MAX_REJOIN_DELAY_MILLIS = 5_000;
@@ -48,6 +50,8 @@ final class Availability {
         }
     }
 
+    // Reference redis#clients-under-faults: If a master is cut off from the other nodes of a Redis Cluster, it answers
+    // `CLUSTERDOWN`. Jedis then throws at once, and keeps using this master until the network heals.
     private boolean reachesMajority() {
         int reachable = 0;
         for (KnownNode node : around.table().all()) {

@@ -11,6 +11,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongSupplier;
 
+// Reference redis#cluster-and-sentinels: Our nodes do not speak Redis's protocols to each other. They exchange the
+// testkit's own messages, without connections, TLS or logins. Nothing listens on the bus port.
 /** Sends messages to other nodes. Each message tells what this node knows at this moment. */
 final class Bus {
 

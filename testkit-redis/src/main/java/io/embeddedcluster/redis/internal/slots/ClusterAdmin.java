@@ -24,6 +24,7 @@ public final class ClusterAdmin {
         core.heartbeats().meet(address, newId.get());
     }
 
+    // Reference redis#cluster-and-sentinels: `CLUSTER FORGET` acts only on one node.
     /** Removes a node from the table of this node. */
     public void forget(String id) {
         KnownNode node = require(id, "Unknown node ");

@@ -190,6 +190,8 @@ public final class ClusterMember {
         event(() -> waiting.add(action));
     }
 
+    // Reference redis#cluster-and-sentinels: While a fault delays the messages between the nodes, one `PUBLISH` can
+    // overtake another `PUBLISH`.
     /**
      * Passes a message of a client to the other nodes.
      *

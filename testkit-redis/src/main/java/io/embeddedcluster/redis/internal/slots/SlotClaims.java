@@ -32,6 +32,8 @@ final class SlotClaims {
         if (isNews) {
             correct(sender, header);
         }
+        // Reference redis#cluster-and-sentinels: After a failover, a replica of a replica switches to the new master at
+        // the next heartbeat.
         if (around.myself().isReplicaOf(sender)) {
             // Two replicas that follow a master without slots could end as replicas of each other.
             table.masterOf(sender).filter(KnownNode::isVoter).ifPresent(role::follow);

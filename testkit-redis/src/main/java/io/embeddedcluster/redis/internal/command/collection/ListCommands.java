@@ -120,6 +120,7 @@ public final class ListCommands {
         return limit == 0 ? Long.MAX_VALUE : limit;
     }
 
+    // Reference redis#single-commands: `LSET` | refuses an index beyond 32 bits
     private static Reply set(Call call) {
         ListValue list = list(call).orElseThrow(() -> new CommandException("ERR no such key"));
         long index = call.whole(2);

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+// Reference redis#clients-under-faults: A consumer that takes jobs with `BRPOP` loses a job if the reply is lost. With
+// `BLMOVE`, it can receive the job twice.
 /** The commands that take values out of lists, and those that wait for a value. */
 public final class ListPopCommands {
 

@@ -51,6 +51,8 @@ public final class SlowLog {
                 newestFirst.stream().limit(count < 0 ? Long.MAX_VALUE : count).toList());
     }
 
+    // Reference redis#defaults-and-times: `slowlog-log-slower-than` | 10 ms | off by default. If you turn it on, the
+    // slow log records at most 40 ms for a command
     /** A command has run. */
     public void ran(CommandSpec command, Call call, long micros) {
         long leastMicros = threshold.number();

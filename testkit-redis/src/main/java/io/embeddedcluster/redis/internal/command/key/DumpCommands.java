@@ -36,6 +36,8 @@ public final class DumpCommands {
         commands.add(CommandSpec.write("restore-asking", -4).withFlags("write", "denyoom", "asking"), this::restore);
     }
 
+    // Reference redis#formats: Snapshots, the append-only file and the payload of `DUMP` have our own formats. So our
+    // servers cannot exchange data with a real Redis, and `RESTORE` refuses the payload of a real Redis.
     private static Reply dump(Call call) {
         return call.keys()
                 .find(call.argument(1))

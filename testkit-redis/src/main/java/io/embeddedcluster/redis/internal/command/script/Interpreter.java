@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether a script or a function can run now, and runs it. It loads Lua only then, because most servers never need Lua. */
 public final class Interpreter {
 
+    // Reference redis#lua-scripts: If your application runs Lua scripts, add two test dependencies:
+    // `party.iroiro.luajava:lua51:4.0.2`, and `party.iroiro.luajava:lua51-platform:4.0.2` with the classifier
+    // `natives-desktop`. Without them, each script gets an error that names these dependencies.
+    // Reference redis#lua-scripts: The library LuaJava, which runs the scripts, has native code for Linux with glibc,
+    // macOS and Windows.
     private static final String LIBRARIES =
             "party.iroiro.luajava:lua51:4.0.2 and party.iroiro.luajava:lua51-platform:4.0.2:natives-desktop";
 

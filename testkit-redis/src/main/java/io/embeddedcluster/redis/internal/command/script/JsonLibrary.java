@@ -47,6 +47,8 @@ final class JsonLibrary {
             requireOne(call);
             return new Object[] {new JsonReader(call, call.text(1)).read()};
         });
+        // Reference redis#differences-in-scripts: `cjson.new` is missing, and so are the settings of `cjson` except
+        // `encode_sparse_array`.
         json.add("encode_sparse_array", library::setSparse);
         json.set("null", NULL);
         json.set("_NAME", Bytes.of("cjson"));

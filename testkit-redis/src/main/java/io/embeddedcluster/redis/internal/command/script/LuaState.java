@@ -64,6 +64,7 @@ final class LuaState implements AutoCloseable {
      * @throws LinkageError if the class path lacks the interpreter
      */
     LuaState(LuaTable libraries, LuaFunction isLate) {
+        // Reference redis#differences-in-scripts: The library `coroutine` is missing.
         for (String library : new String[] {"", "string", "table", "math", "debug"}) {
             lua.openLibrary(library);
         }

@@ -82,6 +82,8 @@ final class LuaValues {
             meter.add(table.get(field) instanceof Bytes text ? text.length() : 0);
         }
         if (table.get("err") instanceof Bytes text) {
+            // Reference redis#differences-in-scripts: In an error or status reply of a script, invalid UTF-8 becomes
+            // the replacement character.
             return Reply.error(text.text());
         } else if (table.get("ok") instanceof Bytes text) {
             return new Reply.Status(inOneLine(text));

@@ -73,6 +73,8 @@ final class RedisLibrary {
             }
             return new Object[] {Bytes.of(digest(Values.isText(call.get(1)) ? call.text(1) : Bytes.EMPTY))};
         });
+        // Reference redis#differences-in-scripts: `redis.log` writes nothing, and `redis.set_repl` takes only
+        // `REPL_ALL`.
         redis.add("log", RedisLibrary::log);
         redis.add("setresp", this::setVersion);
         redis.add("set_repl", RedisLibrary::setReplication);

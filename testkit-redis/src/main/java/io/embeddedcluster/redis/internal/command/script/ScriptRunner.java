@@ -67,6 +67,9 @@ final class ScriptRunner implements AutoCloseable {
         return isRunning && isStopped;
     }
 
+    // Reference redis#differences-in-scripts: If a script runs longer than `busy-reply-threshold`, our server ends it
+    // with an error, and the writes of the script stay. Our server never answers `BUSY`, and `SCRIPT KILL` finds
+    // nothing.
     private boolean isLate() {
         return limitMillis > 0 && clock.wallMillis() - startMillis > limitMillis;
     }
@@ -96,6 +99,10 @@ final class ScriptRunner implements AutoCloseable {
             }
         };
         Reply reply = attempt.get();
+        // Reference redis#differences-in-scripts: If a script outside of a transaction runs for 50 ms, it would block
+        // the other nodes. So our server stops the script, and runs it again from the start on another thread. The
+        // Redis commands that the script has already called do not run again, and return their earlier replies. But if
+        // a Redis function changes a Lua variable of its library, this change happens twice.
         if (isStopped && mayMove && !isLate()) {
             mayMove = false;
             calls.repeat();

@@ -59,6 +59,8 @@ public final class CommandCommands {
         this.table = table;
     }
 
+    // Reference redis#single-commands: `COMMAND INFO`, `HELP` | lack tips and key specifications, and their texts
+    // differ from Redis's texts
     /** Adds the commands. */
     public void addTo(CommandTable others) {
         others.add(CommandSpec.keyless("command", -1, READER), call -> describeAll());

@@ -168,6 +168,7 @@ final class GeoQuery {
 
     /** Stores the places or their distances, and returns how many places they are. */
     Reply store() {
+        // Reference redis#single-commands: `GEOSEARCHSTORE … STOREDIST` | can differ in the last two of 17 digits
         boolean hasDistances = flags.contains("storedist");
         return MemberReply.store(
                 call,

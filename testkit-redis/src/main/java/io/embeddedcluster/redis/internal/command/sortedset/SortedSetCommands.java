@@ -186,6 +186,8 @@ public final class SortedSetCommands {
         return MemberReply.of(query.members(), query.hasScores());
     }
 
+    // Reference redis#single-commands: `ZSCAN` of more than 128 members | formats a score as `0.1` instead of
+    // `0.10000000000000001`
     private Reply scan(Call call) {
         long cursor = ScanOptions.cursor(call.argument(2));
         Optional<SortedSetValue> found = find(call);
