@@ -60,7 +60,18 @@ public final class RabbitCluster extends ForwardingCluster implements RunningClu
     }
 
     /**
-     * Returns the address of a node's management API. The API answers only while its node runs.
+     * Returns the address of a node's management API. A request must log in as a user whose tags allow this request.
+     *
+     * <p>Injected network faults and request faults do not affect the API. But the state of its node does:
+     *
+     * <ul>
+     *   <li>If the node is down, or has not joined its cluster, its API closes the connection. The other nodes show the node as not
+     *       running, and its classic queues as {@code down}.
+     *   <li>If the node is paused, its API answers when the node resumes, within 30 seconds. The other nodes show the node as not running
+     *       after {@code net_ticktime}.
+     *   <li>If the node is in a minority, its API shows a quorum queue as {@code minority}. A change fails after at most 15 seconds, and
+     *       can still take effect later. The APIs of the other nodes work.
+     * </ul>
      *
      * @throws IllegalArgumentException if the node is not a node of this cluster
      */
@@ -181,6 +192,39 @@ public final class RabbitCluster extends ForwardingCluster implements RunningClu
     /**
      * Checks that the nodes kept the promises of RabbitMQ. A confirmed message stays in its queue until a consumer or a limit removes it. A queue
      * delivers the messages of one channel in their order, marks each later delivery, and delivers no message that has left it.
+     *
+     * <p>The check fails with these anomalies. To see such a failure, pass a {@link RabbitBug} to {@link RabbitFaults#plant}.
+     *
+     * <ul>
+     *   <li>{@code lost-message}: a confirmed message has vanished, although no consumer, limit or purge has removed it. This includes the
+     *       messages that your test has destroyed with {@code wipe()}.
+     *   <li>{@code reordered-message}: a queue has delivered messages of one publishing channel and one priority out of order. Redeliveries
+     *       do not count.
+     *   <li>{@code duplicate-message}: a message has come twice without the flag {@code redelivered}.
+     *   <li>{@code redelivered-message}: a queue has delivered a message that it had already removed. The check remembers the last 10,000
+     *       removed messages.
+     * </ul>
+     *
+     * <p>RabbitMQ itself allows the following losses. The check and the history report them, but the check still passes.
+     *
+     * <ul>
+     *   <li>No binding routes a message to a queue.
+     *   <li>The node of a classic queue dies, and the message is transient or unconfirmed.
+     *   <li>In RabbitMQ 3.13, a mirror that is not synchronised takes a queue over.
+     * </ul>
+     *
+     * <p>The check does not see the messages that an exchange still delays.
+     *
+     * <p>With the engine {@code rabbitmq}, the testkit cannot look into a node, so it only counts messages. If a queue has confirmed 10
+     * messages, has delivered 6 and still holds 3, the check reports {@code lost-message}. It cannot detect a wrong order or duplicates. It
+     * can also miss a loss, because a message that is delivered twice is counted twice.
+     *
+     * <p>With this engine, the check covers only durable queues that exist from the start of the cluster, and have no arguments and no
+     * policy. It counts only the messages that reach them through the default exchange. Its summary names the queues that it has covered.
+     *
+     * <p>With this engine, the check also skips a queue if messages may have left it uncounted. This is the case after a purge or a
+     * deletion, with automatic acknowledgements, or if a quorum queue has had more than 20 consumers. It is also the case after a call of
+     * {@link #managementUrl()}, with a fixed {@link RabbitClusterBuilder#httpPort}, or with a client of another protocol.
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken

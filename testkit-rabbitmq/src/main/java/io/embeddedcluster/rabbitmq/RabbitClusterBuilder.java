@@ -82,6 +82,18 @@ public final class RabbitClusterBuilder extends BuilderWithDefaults {
     /**
      * Enables a plugin.
      *
+     * <p>With the plugin for delayed messages, an exchange of the type {@code x-delayed-message} follows these rules. RabbitMQ 4.3 has no
+     * such plugin.
+     *
+     * <ul>
+     *   <li>The exchange keeps a delayed message only on the node of the publisher. So the message is not delivered while this node is
+     *       down.
+     *   <li>The node confirms a delayed message before the message is on the disk.
+     *   <li>The rollback of a transaction does not cancel a delayed message.
+     *   <li>If the message is {@code mandatory}, the publisher gets it back at once, although the exchange still delivers it later.
+     *   <li>The exchange routes the message by the bindings that exist when the delay ends.
+     * </ul>
+     *
      * @param name {@code rabbitmq_delayed_message_exchange}
      * @throws IllegalArgumentException if the nodes have no such plugin
      */
@@ -138,6 +150,16 @@ public final class RabbitClusterBuilder extends BuilderWithDefaults {
      * Imports a file that RabbitMQ has exported, before the cluster declares its {@linkplain #queue(String) queues}.
      * If the file has users, they replace {@code guest}, and the {@linkplain RabbitCluster#user() default user} is {@code testkit}.
      *
+     * <p>The nodes import users with a password or a hash (SHA-256, SHA-512, MD5), virtual hosts, permissions, topic permissions, policies,
+     * operator policies, the cluster's name, exchanges, queues and bindings. Regular expressions have Java's syntax.
+     *
+     * <p>The nodes refuse streams, shovels, federation, the exchange types of missing plugins, tracing, the limits of users and virtual
+     * hosts, and {@code ha-mode} unless the release is 3.13. {@link #skipUnsupported} skips these parts.
+     *
+     * <p>The default user is an administrator. A {@code default_user} in your config exists beside the users of the file. It gets all
+     * rights in each imported virtual host, unless the file gives it other rights. If the file changes the password of this user, also set
+     * this password in {@code default_pass}, so that injected clients can log in.
+     *
      * @param location a resource of the class path, or else the path of a file
      * @throws IllegalArgumentException if there is no such resource or file
      */
@@ -147,8 +169,13 @@ public final class RabbitClusterBuilder extends BuilderWithDefaults {
     }
 
     /**
-     * Takes the configs of a {@code rabbitmq.conf}. A {@link #config} replaces the line with its name, and {@link #definitions} replaces the
-     * path in {@code load_definitions}.
+     * Takes the configs of a {@code rabbitmq.conf}. A {@link #config} replaces the line with its name.
+     *
+     * <p>The testkit does not read the file that {@code load_definitions} names, so you must pass your copy of it to {@link #definitions}.
+     *
+     * <p>The testkit refuses a file with a carriage return without a line feed, a no-break space or another invisible character, and names
+     * the line. RabbitMQ would take such a character for a part of the value or comment. These characters are allowed inside single quotes.
+     * In a comment, all but the carriage return are allowed.
      *
      * @param location a resource of the class path, or else the path of a file
      * @throws IllegalArgumentException if there is no such resource or file, or if a line is malformed
@@ -161,6 +188,10 @@ public final class RabbitClusterBuilder extends BuilderWithDefaults {
     /**
      * Decides whether the start skips the parts of the {@link #configFile} and the {@link #definitions} that the testkit lacks. By default,
      * it refuses them. {@link RabbitCluster#warnings()} names each skipped part.
+     *
+     * <p>The start also skips the bindings of a skipped exchange or stream. If only one setting of a user, a virtual host or a policy is
+     * refused, its other settings still apply. The cluster still does not start if the definitions have a mistake, or have {@code stream}
+     * as a default queue type.
      */
     public RabbitClusterBuilder skipUnsupported(boolean skips) {
         skipsUnsupported = skips;

@@ -29,13 +29,19 @@ public @interface EmbeddedRabbit {
     /** {@return the release whose answers the nodes give: {@code 3.13}, {@code 4.2} or {@code 4.3}} By default, they answer as 4.2. */
     String rabbitVersion() default "";
 
-    /** {@return the plugins to enable; the nodes have only {@code rabbitmq_delayed_message_exchange}} */
+    /**
+     * {@return the plugins to enable; the nodes have only {@code rabbitmq_delayed_message_exchange}}
+     * {@link io.embeddedcluster.rabbitmq.RabbitClusterBuilder#plugin} has the rules of delayed messages.
+     */
     String[] plugins() default {};
 
     /** {@return the queues that exist before the test begins} */
     RabbitQueue[] queues() default {};
 
-    /** {@return a file that RabbitMQ has exported, as a resource of the class path or as a path; the nodes import it before they declare the queues} */
+    /**
+     * {@return a file that RabbitMQ has exported, as a resource of the class path or as a path; the nodes import it before they declare the queues}
+     * {@link io.embeddedcluster.rabbitmq.RabbitClusterBuilder#definitions} says which parts they import.
+     */
     String definitions() default "";
 
     /** {@return whether clients must use TLS; injected clients trust the nodes} */
@@ -44,10 +50,16 @@ public @interface EmbeddedRabbit {
     /** {@return configs of all nodes, each as {@code key=value}, named as in {@code rabbitmq.conf}} */
     String[] config() default {};
 
-    /** {@return a {@code rabbitmq.conf}, as a resource of the class path or as a path; {@link #config} replaces its lines} */
+    /**
+     * {@return a {@code rabbitmq.conf}, as a resource of the class path or as a path; {@link #config} replaces its lines}
+     * {@link io.embeddedcluster.rabbitmq.RabbitClusterBuilder#configFile} has the rules for this file.
+     */
     String configFile() default "";
 
-    /** {@return whether the start skips, and names, the parts of the config file and of the definitions that the testkit lacks} */
+    /**
+     * {@return whether the start skips, and names, the parts of the config file and of the definitions that the testkit lacks}
+     * {@link io.embeddedcluster.rabbitmq.RabbitClusterBuilder#skipUnsupported} has the rules.
+     */
     boolean skipUnsupported() default false;
 
     /** {@return whether the nodes record what their clients ask and are answered} */

@@ -53,6 +53,8 @@ record QueueFaultTypes(Operator operator) {
 
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
+    // Reference rabbitmq#faults-by-name: `PUBLISH` | `nack` | the node refuses the message with a negative confirm | It
+    // waits for the publisher confirm, and publishes the message again
     List<FaultType> all() {
         List<QueueDefinition> queues = operator.engine().reader().queues();
         List<FaultType> all = new ArrayList<>(List.of(
@@ -150,6 +152,9 @@ record QueueFaultTypes(Operator operator) {
         return possible.isEmpty() || possible.stream().anyMatch(property);
     }
 
+    // Reference rabbitmq#faults-by-name: `PUBLISH` | `lose-route` | the message matches no binding, so it reaches no
+    // queue. The fault never hits the default exchange, or an exchange with an alternate exchange | It sets
+    // `mandatory`, and handles returned messages
     /** The default exchange cannot lose a binding. An alternate exchange is a protection against this fault, and the test would not look there. */
     private FaultType loseRoute() {
         List<String> guarded = operator.ask(node -> node.topology().virtualHosts().stream()
@@ -170,6 +175,9 @@ record QueueFaultTypes(Operator operator) {
         return String.join("", context.request().named(Subjects.QUEUE));
     }
 
+    // Reference rabbitmq#faults-by-name: `ACK`, `NACK`, `REJECT` | `time-out-consumer` | the consumer timeout runs out,
+    // and the node closes the channel. RabbitMQ 4.3 cancels the consumer instead, and does so only for quorum queues |
+    // It opens a new channel, and consumes again. The automatic recovery of amqp-client does not do this
     private void timeOut(FaultContext context) {
         if (!operator.timeOut(
                 new Operator.Client(context.node().id(), context.request().peer(), queueOf(context)))) {
@@ -177,6 +185,9 @@ record QueueFaultTypes(Operator operator) {
         }
     }
 
+    // Reference rabbitmq#faults-by-name: a delivery (`MESSAGE`) | `cancel-consumer` | the broker cancels the consumer
+    // of a classic queue, as if the node of the queue were unreachable for a short time. This fault needs several nodes
+    // | It starts a new consumer
     /** The client still gets the delivery that waits, but its acknowledgement comes too late. */
     private void cancel(FaultContext context) {
         if (!operator.cancelConsumers(context.node().id(), queueOf(context))) {
@@ -185,6 +196,8 @@ record QueueFaultTypes(Operator operator) {
         }
     }
 
+    // Reference rabbitmq#faults-by-name: `PUBLISH` | `block-publishers` | a memory alarm blocks all publishers for 5 s
+    // | It keeps waiting for the confirm, although the confirm is late
     private void block(FaultContext context) {
         Fault alarm = operator.raiseMemoryAlarm(context.node());
         try (alarm) {
@@ -193,10 +206,15 @@ record QueueFaultTypes(Operator operator) {
         }
     }
 
+    // Reference rabbitmq#faults-by-name: `PUBLISH`, or a delivery (`MESSAGE`) | `lose-leader`, `lose-leader-for-long` |
+    // the node that leads the queue is killed, and starts again. With `lose-leader-for-long`, which needs several
+    // nodes, it stays down for 90 s | It connects and consumes again
     private void loseLeader(FaultContext context) {
         leader(context, queue -> true).ifPresent(leader -> context.keepDown(leader, ABSENCE));
     }
 
+    // Reference rabbitmq#faults-by-name: `PUBLISH` | `lose-power` | the node of a classic queue confirms the message,
+    // and then loses its power | It uses persistent messages and durable queues
     private void losePower(FaultContext context) {
         leader(context, queue -> !queue.isQuorum()).ifPresent(home -> {
             context.release();
@@ -212,6 +230,9 @@ record QueueFaultTypes(Operator operator) {
         });
     }
 
+    // Reference rabbitmq#faults-by-name: `NACK`, `REJECT` | `lose-waiting-queue` | the rejected message moves to a
+    // queue without a consumer, such as a retry queue. 400 ms after the rejection, the node of this queue goes down for
+    // 5 s | It uses a quorum queue with the dead-letter strategy `at-least-once`
     /** A rejected message can wait in a queue with a TTL, from which the node sends it back without any request. */
     private void loseWaitingQueue(FaultContext context) {
         context.await(ELECTION_LIMIT, operator.engine()::hasRecovered);

@@ -95,6 +95,8 @@ final class Consuming {
         return link;
     }
 
+    // Reference rabbitmq#times-and-behaviour: `basic.get` just after the death of a leader | can close the connection
+    // with 541 | waits for the new leader
     void get(Turn turn, ClientMethod.Get method) {
         QueueLink link = readable(method.queue());
         QueueDefinition queue = link.queue();
@@ -172,6 +174,8 @@ final class Consuming {
                 : arguments.whole("x-priority").orElse(0);
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-313: the delivery of a direct reply-to message | does not increment
+    // the channel's delivery tag | increments the delivery tag
     private void consumeReplies(ClientMethod.Consume method, String tag) {
         if (!method.isNoAck() || replyConsumer != null) {
             throw ReplyCode.PRECONDITION_FAILED.because(

@@ -152,6 +152,8 @@ final class Deliveries {
         }
     }
 
+    // Reference rabbitmq#times-and-behaviour: the consumer timeout is checked | once a minute, for the oldest delivery
+    // of a channel | for each delivery, as soon as its timeout ends
     private void arm(long dueMillis) {
         disarm();
         timerMillis = dueMillis;
@@ -194,6 +196,8 @@ final class Deliveries {
         return oldest.isPresent();
     }
 
+    // Reference rabbitmq#releases: consumer timeout | closes the channel | closes the channel | cancels the consumer,
+    // and applies only to quorum queues
     private void timeOut(Unacked late) {
         if (late.link().queue().release() == RabbitRelease.V4_3
                 && channel.consuming.cancelLate(late.source().consumerTag())) {
@@ -207,6 +211,9 @@ final class Deliveries {
                 0);
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-43: a consumer exceeds the consumer timeout | only its overdue
+    // messages are requeued. The consumer continues after it has acknowledged or rejected them | all its messages are
+    // requeued, and the consumer is cancelled
     /** Gives the messages of a consumer back. The client can still settle their tags, but without an effect. */
     private void takeBack(Source source) {
         List<Unacked> all = unacked.values().stream()

@@ -85,6 +85,7 @@ public final class DirectReplies {
         return isReply;
     }
 
+    // Reference rabbitmq#answers: a `queue.declare` with a malformed direct reply-to address | 541 without a text | 404
     /** Finds out whether an address has a receiver. The pseudo-queue itself always exists. */
     void ask(String address, Consumer<Boolean> answer) {
         int peer = Ids.nodeOf(id(address));

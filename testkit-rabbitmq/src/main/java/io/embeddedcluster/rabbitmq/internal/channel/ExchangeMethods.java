@@ -101,6 +101,9 @@ final class ExchangeMethods {
         }
     }
 
+    // Reference rabbitmq#answers: an exchange of the type `x-local-random` | is declared | gets 406
+    // Reference rabbitmq#answers: an exchange type that does not exist | the error text calls the type `invalid` if the
+    // name happens to be an existing Erlang atom, and otherwise `unknown` | the text always says `unknown`
     private static ExchangeType type(String word) {
         return ExchangeType.of(word)
                 .orElseThrow(() -> ReplyCode.PRECONDITION_FAILED.because("unknown exchange type '" + word + "'"));

@@ -88,6 +88,7 @@ record Intake(Envelope message, Table headers) {
         return new Intake(message, properties.headers());
     }
 
+    // Reference rabbitmq#answers: malformed properties of a message | 541 without a text | 541 with the reason
     private static MessageProperties properties(Content content) {
         try {
             return MessageProperties.read(content.properties());

@@ -112,12 +112,16 @@ final class Publishing {
         }
     }
 
+    // Reference rabbitmq#behaviour-under-faults: a publish to a quorum queue that has lost its majority | The queue
+    // confirms nothing. If the channel has not published to this queue before, the message gets a nack
     /** The first message of a channel for a quorum queue holds the channel until the queue has a leader. If none comes, the queue refuses the message. */
     private void awaitLeaders(Turn turn, List<Publication> all, Runnable next) {
         turn.awaitLeaders(
                 () -> all.stream().allMatch(each -> each.queues.stream().allMatch(this::isReached)), next);
     }
 
+    // Reference rabbitmq#times-and-behaviour: the first message that a channel sends to a quorum queue, when the queue
+    // has just lost its majority and the node has not noticed this yet | can get a nack | waits for the majority
     private boolean isReached(QueueDefinition queue) {
         return !queue.isQuorum()
                 || reachedIds.contains(queue.id())
@@ -166,6 +170,8 @@ final class Publishing {
         return new Publication(request, message, route);
     }
 
+    // Reference rabbitmq#times-and-behaviour: the messages of one transaction | have no limit | have [a
+    // limit](limits.md#rabbitmq)
     private boolean keepUntilCommit(Publication publication) {
         if (uncommitted == null) {
             return false;
@@ -242,6 +248,8 @@ final class Publishing {
         return all;
     }
 
+    // Reference rabbitmq#times-and-behaviour: `tx.commit` of the first message that a channel sends to a quorum queue,
+    // while the queue has no majority | succeeds, although the queue has refused the message | gets 406
     /** A commit is not atomic: if one queue refuses a message, the other messages and the acknowledgements still count. */
     void commit(Turn turn) {
         List<Publication> all = endTransaction();
@@ -266,6 +274,8 @@ final class Publishing {
         open.start();
     }
 
+    // Reference rabbitmq#answers: `tx.commit`, after a target queue of the transaction was deleted | 506, whose text is
+    // an Erlang term | 506, whose text is a sentence
     private void requirePresent(QueueDefinition queue) {
         if (node.topology().queue(queue.id()).isEmpty()) {
             throw ReplyCode.RESOURCE_ERROR.because("failed to deliver message: " + queue.name() + " is deleted");

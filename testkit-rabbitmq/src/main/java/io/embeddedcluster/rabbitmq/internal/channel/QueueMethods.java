@@ -232,6 +232,8 @@ final class QueueMethods {
         }
     }
 
+    // Reference rabbitmq#behaviour-under-faults: a declaration of an existing quorum queue that has lost its majority |
+    // succeeds, and reports no messages and no consumers
     /** A minority answers a declaration of a quorum queue. */
     private void answerWithoutLeader(Turn turn, QueueDefinition queue, QueueLink link) {
         turn.after(LEADER_PATIENCE, () -> {
@@ -257,6 +259,8 @@ final class QueueMethods {
                 result -> turn.reply(new ServerMethod.PurgeOk(result.messageCount())));
     }
 
+    // Reference rabbitmq#times-and-behaviour: a deletion of a quorum queue that has failed for lack of a majority | can
+    // take effect later | takes effect when the majority is back, unless the node that got the request has stopped
     void delete(Turn turn, ClientMethod.DeleteQueue method) {
         Resource name = guard.queue(Guard.strip(named(method.queue()).name()));
         guard.require(Permission.Access.CONFIGURE, name);
@@ -294,6 +298,8 @@ final class QueueMethods {
         }
     }
 
+    // Reference rabbitmq#behaviour-under-faults: a deletion of a quorum queue that has lost its majority | succeeds
+    // after 5 s if a majority of all nodes is left. Otherwise it gets the error 541 after 30 s
     /** Needs only a majority of all nodes. The members of the queue delete their files when they come back. */
     private static void deleteByForce(Turn turn, QueueDefinition queue) {
         turn.remove(queue, () -> turn.reply(new ServerMethod.DeleteOk(0)));

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** The request that a channel serves at present. The channel takes its next request when the turn has ended. */
 final class Turn {
 
+    // Reference rabbitmq#times-and-behaviour: a declaration without a majority fails after | 30 s | 10 s
+    // Reference rabbitmq#times-and-behaviour: a call to a classic queue whose node is unreachable fails after | 70 s or
+    // more. In a network split, not within 100 s | 10 s
     /** How long a request waits for a majority, or for the node of a classic queue. RabbitMQ waits 30 and 70 seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -30,6 +33,11 @@ final class Turn {
     /** How long a purge or a deletion of a quorum queue waits, as in RabbitMQ. */
     static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
 
+    // Reference rabbitmq#times-and-behaviour: `basic.get` or a purge of a quorum queue, after two of three nodes have
+    // died | can get the error 541 at once | gets 541 only after [its timeout](#behaviour-under-faults)
+    // Reference rabbitmq#times-and-behaviour: how long `basic.consume` and `basic.cancel` wait if a quorum queue has no
+    // majority | `net_ticktime` plus 5 s, for each member of the queue that does not refuse the call | `net_ticktime`
+    // plus 5 s in all
     /** The other calls to a quorum queue wait this much longer than {@code net_ticktime}. */
     private static final Duration BEYOND_TICK_TIME = Duration.ofSeconds(5);
 
@@ -126,6 +134,10 @@ final class Turn {
                 }));
     }
 
+    // Reference rabbitmq#behaviour-under-faults: another call, such as `basic.get`, to a quorum queue that has lost its
+    // majority | gets the error 541 after `net_ticktime` plus 5 s. A purge gets the error after 30 s. If the client
+    // closes the channel meanwhile, the close waits for this error. The failed call can still take effect when the
+    // majority is back
     /** Asks a queue, and passes any result on. If a quorum queue does not answer in time, the connection closes. */
     void ask(QueueLink link, LongFunction<QueueCommand.Call> call, Consumer<Notice.Result> next) {
         long callId = link.call(call, next);
@@ -155,6 +167,8 @@ final class Turn {
         return now - waitsSinceNanos >= limit.toNanos();
     }
 
+    // Reference rabbitmq#times-and-behaviour: the error 541 for a call to a quorum queue without a majority | has a
+    // text only for `basic.consume` and `queue.delete` | always names the queue and the majority
     static AmqpException noMajority(QueueDefinition queue) {
         return ReplyCode.INTERNAL_ERROR.because("timed out waiting for a majority of quorum " + queue.name());
     }

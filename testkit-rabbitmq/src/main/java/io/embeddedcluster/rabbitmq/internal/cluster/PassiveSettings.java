@@ -11,6 +11,18 @@ import java.util.function.Predicate;
  */
 final class PassiveSettings {
 
+    // Reference rabbitmq#ignored-settings: alarms | `disk_free_limit.absolute` below `100GB`,
+    // `disk_free_limit.relative` below `5.0`, and `vm_memory_high_watermark.relative` from `0.1` to below `1`. To raise
+    // an alarm, use `diskAlarm()` or `memoryAlarm()`
+    // Reference rabbitmq#ignored-settings: log and access | `log.…` except `log.exchange = true`; `loopback_users…`,
+    // because all clients are local
+    // Reference rabbitmq#ignored-settings: definitions | `definitions.import_backend = local_filesystem`,
+    // `definitions.skip_if_unchanged`
+    // Reference rabbitmq#ignored-settings: tuning | `num_acceptors.…`; `tcp_listen_options.…` for backlog, buffers,
+    // `nodelay` and `keepalive`; `background_gc_…`, `collect_statistics_interval`, `default_worker_pool_size`,
+    // `delegate_count`, `hipe_compile`, `memory_monitor_interval`, `mnesia_table_loading_retry_…`,
+    // `queue_index_embed_msgs_below`, `raft.segment_max_entries`, `raft.wal_max_…`, `vm_memory_calculation_strategy`,
+    // `vm_memory_high_watermark_paging_ratio`
     private static final List<Kind> KINDS = List.of(
             new Kind(
                     "disk_free_limit\\.absolute",

@@ -34,6 +34,9 @@ public final class RabbitConfig {
     /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
     public static final int LEAST_FRAME_BYTES = 8_192;
 
+    // Reference rabbitmq#definitions-in-a-container: As in the Docker image, a node that starts with definitions has
+    // neither its default user nor its default virtual host, unless the file has them. The testkit adds only its user
+    // `testkit`.
     /** The user of the testkit's own clients, if definitions bring the users. This is also its password. */
     public static final String OWN_USER = "testkit";
 
@@ -112,10 +115,14 @@ public final class RabbitConfig {
                 : DEFINITIONS.containsKey(name) || PassiveSettings.has(name);
     }
 
+    // Reference rabbitmq#settings: `channel_max`, `cluster_name`, `consumer_timeout`, `default_pass`,
+    // `default_queue_type`, `default_user`, `default_vhost`, `frame_max`, `handshake_timeout`, `heartbeat`,
+    // `max_message_size`, `net_ticktime`, `queue_leader_locator` and `quorum_queue.initial_cluster_size`
     private static SortedMap<String, ConfigDefinition> definitions() {
         ConfigDefinitions all = new ConfigDefinitions();
         all.add("channel_max", ConfigType.INT, "2047", ConfigRule.between(0, MOST_INT16));
         all.add(CLUSTER_NAME, ConfigType.STRING, "rabbit-1@localhost", ConfigRule.NONE);
+        // Reference rabbitmq#settings: `cluster_partition_handling=pause_minority`
         all.add(PARTITION_HANDLING, ConfigType.STRING, PAUSE_MINORITY, ConfigRule.oneOf(PAUSE_MINORITY));
         all.add("consumer_timeout", ConfigType.INT, "1800000", ConfigRule.atLeast(1));
         all.add("default_pass", ConfigType.STRING, "guest", ConfigRule.NONE);
@@ -125,7 +132,10 @@ public final class RabbitConfig {
         all.add("frame_max", ConfigType.INT, "131072", ConfigRule.between(LEAST_FRAME_BYTES, MOST_MESSAGE_BYTES));
         all.add("handshake_timeout", ConfigType.INT, "10000", ConfigRule.atLeast(1));
         all.add("heartbeat", ConfigType.INT, "60", ConfigRule.between(0, MOST_INT16));
+        // Reference rabbitmq#times-and-behaviour: `max_message_size` can be | up to 512 MiB |
+        // [lower](limits.md#rabbitmq)
         all.add("max_message_size", ConfigType.INT, "16777216", ConfigRule.between(1, MOST_MESSAGE_BYTES));
+        // Reference rabbitmq#times-and-behaviour: `net_ticktime`, after which a silent node is down | 60 s | 2 s
         all.add("net_ticktime", ConfigType.INT, "2", ConfigRule.atLeast(1));
         all.add(
                 "queue_leader_locator",
@@ -133,7 +143,11 @@ public final class RabbitConfig {
                 "client-local",
                 ConfigRule.oneOf("client-local", "balanced"));
         all.add("quorum_queue.initial_cluster_size", ConfigType.INT, "3", ConfigRule.atLeast(1));
+        // Reference rabbitmq#settings: `vm_memory_high_watermark.absolute`, in bytes or as a size such as `1GB` or
+        // `512MiB`
         all.add(WATERMARK, ConfigType.LONG, Long.toString(HeapShare.ofAllNodes()), ConfigRule.atLeast(0));
+        // Reference rabbitmq#settings: `deprecated_features.permit.…`, for the features `global_qos`,
+        // `queue_master_locator` and `transient_nonexcl_queues`
         for (DeprecatedFeature feature : DeprecatedFeature.values()) {
             all.add(feature.setting(), ConfigType.STRING, "true", ConfigRule.oneOf("true", "false"));
         }
@@ -145,6 +159,10 @@ public final class RabbitConfig {
         return release;
     }
 
+    // Reference rabbitmq#releases: a policy with `ha-mode` | [mirrors a classic queue](#mirrored-queues) | is refused |
+    // is refused
+    // Reference rabbitmq#mirrored-queues: With several nodes, you must set `cluster_partition_handling=pause_minority`,
+    // because our nodes never promote a mirror in a minority.
     /** {@return whether the nodes serve policies with {@code ha-mode}} Without the setting, a split of real nodes would lose confirmed messages. */
     public boolean hasMirrors() {
         return release == RabbitRelease.V3_13 && explicit().containsKey(PARTITION_HANDLING);
@@ -155,6 +173,8 @@ public final class RabbitConfig {
         return hasDelayedPlugin;
     }
 
+    // Reference rabbitmq#releases: a queue that is neither durable nor exclusive | works | works | its declaration
+    // closes the connection
     /** {@return whether clients may use a feature} RabbitMQ 4.3 denies all these features by default. */
     public boolean permits(DeprecatedFeature feature) {
         return explicit().containsKey(feature.setting())
@@ -222,6 +242,7 @@ public final class RabbitConfig {
         return values.intValue("heartbeat");
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-313: the default of `max_message_size` | 128 MiB | 64 MiB
     /** {@return the size of the largest body} */
     public int maxMessageBytes() {
         // The default of RabbitMQ 3.13 is 128 MiB, which is more than our nodes can take.
@@ -246,6 +267,11 @@ public final class RabbitConfig {
         return values.intValue("quorum_queue.initial_cluster_size");
     }
 
+    // Reference rabbitmq#memory: The nodes share five eighths of the JVM's heap for their messages. A node raises its
+    // memory alarm when its messages fill its part.
+    // Reference rabbitmq#memory: A message counts as three times its size plus about 550 bytes, on each node that has a
+    // copy. So with Gradle's default heap of 512 MB, three nodes take about 30,000 messages of 1 KB. A million small
+    // messages need `-Xmx2g` with one node, and `-Xmx5g` with three nodes.
     /** {@return how much heap the messages of one node may need before it raises its memory alarm} By default, the nodes divide their part of the heap. */
     public long memoryWatermarkBytes(int nodeCount) {
         return values.longValue(WATERMARK) / (explicit().containsKey(WATERMARK) ? 1 : nodeCount);

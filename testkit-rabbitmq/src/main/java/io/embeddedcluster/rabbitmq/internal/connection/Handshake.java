@@ -80,6 +80,7 @@ final class Handshake {
                     0, new ServerMethod.Start(properties(), isOld() ? "AMQPLAIN PLAIN" : "ANONYMOUS AMQPLAIN PLAIN"));
             return true;
         }
+        // Reference rabbitmq#answers: a client of AMQP 1.0 | is served | is refused
         boolean isOnePointZero = header.startsWith("AMQP") && header.endsWith("\1\0\0");
         node.host()
                 .journal()
@@ -163,6 +164,8 @@ final class Handshake {
         }
     }
 
+    // Reference rabbitmq#missing-features: Clients log in with a password. The nodes do not ask for client
+    // certificates, and have no OAuth.
     /** {@return the name and the password} */
     private List<String> credentials(ClientMethod.StartOk start) {
         List<String> both = switch (start.mechanism()) {

@@ -1,5 +1,6 @@
 package io.embeddedcluster.rabbitmq.internal.definitions;
 
+// Reference rabbitmq#differences-of-the-management-api: Some errors for a wrong body have other words.
 /** A definitions file or the body of a request is wrong. The message is a sentence for the author of a file. */
 public final class InvalidInputException extends RuntimeException {
 

@@ -26,6 +26,7 @@ public record ConfigFile(Map<String, String> settings) {
                     + "[ \\t]*(?:#[^\\r\\n]*)?\\r?\\n",
             Pattern.DOTALL);
 
+    // Reference rabbitmq#times-and-behaviour: a `rabbitmq.conf` with `include` or `$(VARIABLE)` | works | is refused
     /** RabbitMQ also reads a line that includes a further file, and a value that begins with a single quote and has no second quote. */
     private static final Pattern ONLY_OF_RABBITMQ = Pattern.compile("\\s*include\\s[^=]*|[^=']+=\\s*'[^']*");
 

@@ -258,6 +258,8 @@ public final class QueueLink implements Notice.Receiver {
         call(id -> new QueueCommand.CloseChannel(id, 0), result -> {});
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-313: unconfirmed messages when the node of a mirrored queue dies |
+    // are confirmed by the mirrors | get a nack
     /** A session does not move with a classic queue. */
     void follow(QueueDefinition present) {
         boolean hasMoved = present.home() != queue.home();

@@ -28,6 +28,10 @@ final class ClusterEndpoints {
 
     private ClusterEndpoints() {}
 
+    // Reference rabbitmq#the-management-api: Below `/api/`, the API has `overview`, `nodes`, `whoami`, `version`,
+    // `aliveness-test`, `cluster-name`, `vhosts`, `users`, `permissions`, `topic-permissions`, `policies`,
+    // `operator-policies`, `global-parameters`, `queues`, `exchanges`, `bindings`, `connections`, `channels`,
+    // `consumers`, `definitions`, and the list of `parameters`.
     static void register(Routes routes) {
         routes.add("GET", MANAGEMENT, call -> call.withReports(reports -> overview(call, reports)), "overview");
         routes.add("GET", NONE, call -> call.show(call.node.config().release().version()), "version");

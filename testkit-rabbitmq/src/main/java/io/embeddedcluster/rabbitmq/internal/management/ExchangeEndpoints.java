@@ -44,6 +44,7 @@ final class ExchangeEndpoints {
         return call.host().exchange(name(call, "name")).orElseThrow(ApiException::noObject);
     }
 
+    // Reference rabbitmq#differences-of-the-management-api: An exchange lacks the field `messages_delayed`.
     private static JsonObject entry(VirtualHost host, Exchange exchange) {
         JsonObject entry = Export.exchange(exchange);
         host.policyOf(exchange).ifPresent(policy -> Json.add(entry, "policy", policy.name()));

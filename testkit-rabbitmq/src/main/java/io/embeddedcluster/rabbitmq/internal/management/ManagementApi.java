@@ -13,6 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+// Reference rabbitmq#differences-of-the-management-api: Numbers are up to date at once. RabbitMQ collects them every
+// five seconds. So a test that also runs on a real RabbitMQ must wait for the expected number.
+// Reference rabbitmq#differences-of-the-management-api: Rates, `message_stats`, sizes in bytes and the statistics of
+// the Erlang runtime are missing.
 /**
  * The management API of one run of a node. It has no statistics: each number is the number of this moment, and rates are missing.
  *
@@ -44,6 +48,8 @@ public final class ManagementApi {
 
     /** Serves a request. The receiver gets one response, unless the node ends before. */
     public void serve(ApiRequest request, Consumer<ApiResponse> receiver) {
+        // Reference rabbitmq#differences-of-the-management-api: The API has no TLS and no web pages. `GET /` has the
+        // status 200, so that a test can wait for it.
         if (request.method().matches("GET|HEAD")
                 && String.join("", request.path()).isEmpty()) {
             // Tests wait for the first page, which needs no login.

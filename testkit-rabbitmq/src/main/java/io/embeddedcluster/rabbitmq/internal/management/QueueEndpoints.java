@@ -56,6 +56,8 @@ final class QueueEndpoints {
         return call.host().queue(call.segment("name")).orElseThrow(ApiException::noObject);
     }
 
+    // Reference rabbitmq#differences-of-the-management-api: A queue without a leader has no numbers, and a quorum queue
+    // then also lacks `leader` and `node`. RabbitMQ shows the last known values.
     /** A queue without a leader has no numbers. */
     private static JsonObject entry(Reports reports, VirtualHost host, QueueDefinition queue) {
         JsonObject entry = Json.add(
@@ -75,6 +77,8 @@ final class QueueEndpoints {
         leader.ifPresent(
                 known -> Json.add(reports.addTotals(entry, List.of(queue)), "consumers", known.consumerCount()));
         if (!queue.isQuorum()) {
+            // Reference rabbitmq#differences-of-the-management-api: With release 3.13 or 4.3, the API has the fields of
+            // 4.2, plus `slave_nodes`.
             if (!queue.mirrors().isEmpty()) {
                 Json.add(entry, "slave_nodes", names(queue.mirrors()));
             }
@@ -97,6 +101,8 @@ final class QueueEndpoints {
         return nodes.stream().sorted().map(Ids::erlangName).toList();
     }
 
+    // Reference rabbitmq#differences-of-the-management-api: `PUT` declares a queue at the node that gets the request,
+    // and fails if the field `node` of the request names another node.
     private static void declare(Call call) {
         boolean exists = call.host().queue(call.segment("name")).isPresent();
         String self = Ids.erlangName(call.node.self());

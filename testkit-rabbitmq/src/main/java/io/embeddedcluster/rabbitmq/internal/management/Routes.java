@@ -35,6 +35,9 @@ final class Routes {
 
     private final List<Route> routes = new ArrayList<>();
 
+    // Reference rabbitmq#the-management-api: [These
+    // requests](../../testkit-rabbitmq/src/test/resources/management/requests.txt) show the methods and further paths.
+    // Each other path gets the status 501.
     private Routes() {
         ClusterEndpoints.register(this);
         HealthEndpoints.register(this);

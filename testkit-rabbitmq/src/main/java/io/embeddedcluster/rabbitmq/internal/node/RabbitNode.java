@@ -77,6 +77,8 @@ public final class RabbitNode implements NodeProgram {
         tick();
     }
 
+    // Reference rabbitmq#times-and-behaviour: a client of a node that is starting | is refused | waits until its
+    // handshake times out, or until the node is ready
     private StreamHandler accept(Stream stream) {
         ClientConnection connection = new ClientConnection(broker, stream, connections::remove);
         connections.add(connection);
@@ -110,6 +112,8 @@ public final class RabbitNode implements NodeProgram {
         queues.follow();
     }
 
+    // Reference rabbitmq#times-and-behaviour: the error text for a deleted virtual host | `is down` or `is deleted` |
+    // `is down`
     private Optional<String> reasonToClose(Login login) {
         if (node.topology().virtualHost(login.virtualHost()).isEmpty()) {
             return Optional.of("vhost '" + login.virtualHost() + "' is down");
@@ -120,6 +124,7 @@ public final class RabbitNode implements NodeProgram {
     }
 
     private void tick() {
+        // Reference rabbitmq#behaviour-under-faults: a failed disk | the node of this disk dies
         if (node.raft().hasFailed()) {
             throw node.diskHasFailed("a Raft log cannot be written");
         }
@@ -131,6 +136,8 @@ public final class RabbitNode implements NodeProgram {
         node.host().timers().scheduleLoosely(HostedQueues.TICK, this::tick);
     }
 
+    // Reference rabbitmq#times-and-behaviour: the memory alarm begins | at a share of the machine's memory | when the
+    // messages of one node fill its [part of the heap](#memory)
     /** Raises and clears the alarms of this node: the alarms of faults, and the memory alarm if the messages need too much heap. */
     public void checkAlarms() {
         Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);

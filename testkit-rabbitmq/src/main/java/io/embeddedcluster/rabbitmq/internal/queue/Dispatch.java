@@ -64,6 +64,8 @@ final class Dispatch {
         return !queue.session(subscriber.node).isSuspected;
     }
 
+    // Reference rabbitmq#answers: a quorum queue delivers many messages to several consumers on one channel | the
+    // deliveries are grouped by consumer | the deliveries have the order of the queue
     /** Delivers messages as long as a consumer takes them. */
     void serve() {
         subscribers.activate(this::isReachable);
@@ -83,6 +85,8 @@ final class Dispatch {
         }
     }
 
+    // Reference rabbitmq#answers: a consumer with a global prefetch count shares a queue with other consumers | it gets
+    // messages in turn with the others | it gets only the messages that the others cannot take
     private boolean takes(Subscriber subscriber) {
         if (!subscriber.hasRoom() || subscribers.credit(subscriber) <= 0) {
             return false;
@@ -173,6 +177,8 @@ final class Dispatch {
         unsubscribe(subscriber -> subscriber.subscription.channelId() == channelId);
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-43: the messages of a consumer whose node is lost come again | after
+    // 60 s | at once
     void takeBack(Predicate<Held> which, Promise promise, boolean haveFailed) {
         for (Held message :
                 held.values().stream().filter(which).sorted(Held.RETURN_ORDER).toList()) {

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueState {
 
+    // Reference rabbitmq#answers: a quorum queue with `reject-publish` was full, and is still above 80 % of its limit |
+    // a new publisher can publish. Only the earlier publishers get a nack | all publishers get a nack
     /** A full quorum queue takes messages again when it has fallen to this share of its limit. */
     private static final double SHARE_TO_RESUME = 0.8;
 
@@ -391,6 +393,8 @@ public final class QueueState {
         return isDeleted;
     }
 
+    // Reference rabbitmq#times-and-behaviour: `x-expires` of a quorum queue is checked | every 5 s | as soon as its
+    // time ends
     /** {@return when the queue needs a {@link QueueCommand.Tick}, on the wall clock; {@link Long#MAX_VALUE} for never} */
     public long deadlineMillis() {
         return isDeleted ? Long.MAX_VALUE : Math.min(unusedAtMillis(), ready.expiryMillis());

@@ -41,6 +41,7 @@ final class QuorumOrder extends ReadyMessages {
         this.release = release;
     }
 
+    // Reference rabbitmq#releases: priorities of a quorum queue | none | normal and high | 32 levels, in strict order
     @Override
     Deque<Stored> laneOf(Stored stored) {
         // A message that goes back to the tail loses its priority.

@@ -43,6 +43,10 @@ abstract sealed class ReadyMessages permits ClassicOrder, QuorumOrder {
         return counted(removeNext(), -1);
     }
 
+    // Reference rabbitmq#times-and-behaviour: a message with a TTL moves in front of the first message of a classic
+    // queue, as with a higher priority | it can also expire when the TTL of a message ends that has already left the
+    // queue | it expires late: when the TTL of the former first message ends, or when any message leaves or re-enters
+    // the queue
     /**
      * Adds a new message to a classic queue. RabbitMQ sets no timer for a message that overtakes the head, and keeps the timer of the
      * old head.
@@ -59,6 +63,9 @@ abstract sealed class ReadyMessages permits ClassicOrder, QuorumOrder {
         blindUntilMillis = 0;
     }
 
+    // Reference rabbitmq#behaviour-under-faults: expiry | a message expires only at the head of its queue
+    // Reference rabbitmq#differences-from-rabbitmq-43: a message of a quorum queue expires | when it is the first
+    // message of its priority | only when it is the first message of the whole queue
     /** {@return when the queue gives its head up, on the wall clock; {@link Long#MAX_VALUE} for never} */
     final long expiryMillis() {
         Stored head = next();

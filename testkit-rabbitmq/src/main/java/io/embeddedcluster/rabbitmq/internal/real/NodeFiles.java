@@ -56,6 +56,8 @@ record NodeFiles(ChildProcesses children, NodePorts ports) {
         return folder().resolve("data");
     }
 
+    // Reference rabbitmq#real-nodes: a network split, a paused node | Real nodes notice this only after a minute. To
+    // shorten this time, set `config = "net_ticktime=8"` in `@EmbeddedRabbit`
     /** Writes the settings of this node. */
     void write(ClusterPlan plan) {
         List<String> lines = new ArrayList<>(List.of(
@@ -87,6 +89,8 @@ record NodeFiles(ChildProcesses children, NodePorts ports) {
         return value.contains("#") || !value.strip().equals(value) ? "'" + value + "'" : value;
     }
 
+    // Reference rabbitmq#real-nodes: your machine | the nodes listen only on 127.0.0.1, and read no settings of the
+    // machine. Their processes and files vanish even if the JVM is killed
     /** {@return the command that starts the node} */
     List<String> command(RabbitProgram program) {
         List<String> command = new ArrayList<>(List.of("env"));
@@ -118,6 +122,8 @@ record NodeFiles(ChildProcesses children, NodePorts ports) {
                 "sh", "-c", STARTER, children.pidFile(ports.name().value()).toString()));
         command.addAll(List.of(program.script().toString(), "-noinput", "+B", "i"));
         // By default, a channel looks for late acknowledgements only once a minute.
+        // Reference rabbitmq#real-nodes: the consumer timeout | the nodes check it five times a second. RabbitMQ's
+        // default is once a minute
         command.addAll(List.of("-rabbit", "channel_tick_interval", "200"));
         command.addAll(
                 List.of("-eval", "{ok, _} = file:script(filename:join(os:getenv(\"HOME\"), \"" + AGENT + "\"))"));

@@ -18,6 +18,8 @@ record RabbitProgram(Path script, String searchPath) {
 
     private static final String NAME = "rabbitmq-server";
 
+    // Reference rabbitmq#real-nodes: the program | The testkit takes `rabbitmq-server` from the `PATH`, or from the
+    // path in `-Dembeddedrabbit.server`. If it finds none, or on Windows, the test fails
     /**
      * Finds the installation.
      *

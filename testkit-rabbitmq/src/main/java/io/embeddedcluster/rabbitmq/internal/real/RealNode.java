@@ -31,6 +31,8 @@ final class RealNode extends ProcessNode {
         this.mustCallFirst = isWiped;
     }
 
+    // Reference rabbitmq#real-nodes: a restart | A real node is still booting when its `start()` returns. So after a
+    // restart, call `await().isRecovered()` on your `RabbitCluster`
     /** The boot of a node needs a majority of the cluster. */
     @Override
     protected boolean startsWithOtherServers() {
@@ -53,6 +55,10 @@ final class RealNode extends ProcessNode {
         return mustCallFirst ? refuse(stream) : JoinedStreams.join(stream, toProcess(own.distribution()));
     }
 
+    // Reference rabbitmq#real-nodes: a node that is booting | resets the connections of clients. If you call `await()`
+    // meanwhile, its timeout is two minutes longer
+    // Reference rabbitmq#real-nodes: TLS | the testkit's proxy in front of each node handles TLS. So the management API
+    // shows the connections without TLS
     /** A client must try another node while this node boots. */
     @Override
     protected StreamHandler acceptClient(Stream stream) {

@@ -76,12 +76,16 @@ final class ClassicQueue extends HostedQueue {
             inherited = Optional.empty();
             return;
         }
+        // Reference rabbitmq#behaviour-under-faults: a classic queue after a crash | all messages have the flag
+        // `redelivered`
         file.recover(state::recover, () -> {
             node.watcher().recovered(definition, state.messageIds());
             serve();
         });
     }
 
+    // Reference rabbitmq#mirrored-queues: If the node of a mirrored queue dies, the oldest mirror takes over, marks all
+    // messages as `redelivered`, and keeps the consumers.
     /** A mirror does not know which messages a consumer has had, so it marks them all. */
     private void takeOver(Mirrors.Inheritance inheritance) {
         List<Stored> messages = inheritance.messages();

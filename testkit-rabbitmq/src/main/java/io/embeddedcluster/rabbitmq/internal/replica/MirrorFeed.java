@@ -117,6 +117,9 @@ final class MirrorFeed {
         answered.keySet().forEach(mirror -> send(mirror, kind, fields));
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-313: with `pause_minority`, a node that is cut off from the majority
+    // (or from the only other node) | closes the connections of its clients | keeps the connections, but confirms
+    // nothing for a mirrored queue
     /** Runs a step when all mirrors have the changes so far. */
     void whenMirrored(Runnable step) {
         long number = ++lastNumber;

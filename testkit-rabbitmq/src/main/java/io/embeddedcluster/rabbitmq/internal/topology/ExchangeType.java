@@ -19,6 +19,7 @@ public enum ExchangeType {
     /** The arguments of the binding match the headers. */
     HEADERS;
 
+    // Reference rabbitmq#missing-features: The exchange types of plugins are not supported, except `x-delayed-message`.
     /** {@return the type with this name} */
     public static Optional<ExchangeType> of(String word) {
         return Arrays.stream(values()).filter(type -> type.word().equals(word)).findFirst();

@@ -37,6 +37,8 @@ public record MirrorPolicy(Table settings) {
         return settings.fields().get("ha-params") instanceof FieldValue.Array names ? names.texts() : List.of();
     }
 
+    // Reference rabbitmq#differences-from-rabbitmq-313: `sync_queue`, and a policy `ha-mode: nodes` that does not list
+    // the queue's present node | synchronise and move the queue | are not supported. The queue stays on its node
     /** {@return the running nodes that must have a mirror} The present mirrors keep their order, and come first. */
     public List<Integer> mirrors(int home, List<Integer> present, List<Integer> running) {
         Stream<Integer> candidates = Stream.concat(present.stream(), running.stream())
@@ -56,6 +58,8 @@ public record MirrorPolicy(Table settings) {
         };
     }
 
+    // Reference rabbitmq#mirrored-queues: A new mirror begins empty unless the policy has `ha-sync-mode: automatic`, so
+    // a failover can lose confirmed messages.
     /** {@return whether a new mirror gets the messages that the queue has already} */
     public boolean syncsAutomatically() {
         return settings.text("ha-sync-mode").orElse("manual").equals("automatic");

@@ -52,6 +52,8 @@ public final class QueueArguments {
     private static final List<String> CHECKED = names(
             "expires message-ttl dead-letter-exchange dead-letter-routing-key dead-letter-strategy max-length max-length-bytes max-in-memory-length max-in-memory-bytes max-priority overflow queue-mode queue-version single-active-consumer quorum-initial-group-size queue-leader-locator");
 
+    // Reference rabbitmq#differences-from-rabbitmq-43: `x-delayed-retry-…`, `x-consumer-disconnected-timeout`,
+    // `x-modulus-hash` | work | are refused
     /** The arguments of quorum queues in RabbitMQ 4.3 that the nodes lack. */
     public static final List<String> LACKING =
             names("consumer-disconnected-timeout delayed-retry-type delayed-retry-min delayed-retry-max");
@@ -114,6 +116,7 @@ public final class QueueArguments {
         });
     }
 
+    // Reference rabbitmq#answers: a queue of the type `stream` | is declared | gets 406
     private static QueueKind kind(Resource queue, FieldValue value) {
         String word = value.asText().orElseThrow(() -> invalid(TYPE, queue + ": " + unacceptable(value)));
         if (word.equals("stream")) {
