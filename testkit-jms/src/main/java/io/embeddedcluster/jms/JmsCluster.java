@@ -18,12 +18,18 @@ import java.util.Optional;
 
 /**
  * One running Artemis or ActiveMQ Classic broker in this JVM, or a pair of which one broker is active. Clients connect over TCP on the loopback address. Each
- * broker has one port for all its protocols, and needs no login.
+ * broker has one port for all its protocols. Your client can use {@code jakarta.jms}, {@code javax.jms}, AMQP 1.0 or STOMP, in any version.
  *
  * <p>The {@link #nodes()} are the {@link #brokers()}, and after them the {@link #lock()} of an Artemis pair.
  *
  * <p>A question about a queue takes the name of a queue, or {@code topic/subscription} for a subscription as {@link #queues()} lists it. The questions
  * wait half a minute for an active broker, and then throw an {@link IllegalStateException}.
+ *
+ * <p>If you check your application's work against a queue, {@code namedBy} says which field of a message identifies the work. A
+ * message has the field {@code body}, and one field for each of your properties.
+ *
+ * <p>The {@link #history()} has the operations {@code connect}, {@code subscribe}, {@code send}, {@code acknowledge},
+ * {@code prepare}, {@code commit}, {@code rollback} and {@code deliver}.
  *
  * <p>Threading: any thread.
  */
@@ -53,7 +59,11 @@ public final class JmsCluster extends ForwardingCluster implements RunningCluste
         return engine.plan().isArtemis() ? JmsBroker.ARTEMIS : JmsBroker.CLASSIC;
     }
 
-    /** {@return the URL for the broker's own client, which connects again until a broker serves} For Classic, this is the {@link #openWireUrl()}. */
+    /**
+     * {@return the URL for the broker's own client, which connects again until a broker serves} For Classic, this is the {@link #openWireUrl()}.
+     *
+     * <p>With the Artemis client, a call during a lost connection can wait its whole {@code callTimeout} of 30 s.
+     */
     public String url() {
         return engine.plan().isArtemis() ? JmsUrls.core(engine.addresses()) : openWireUrl();
     }
@@ -63,12 +73,28 @@ public final class JmsCluster extends ForwardingCluster implements RunningCluste
         return JmsUrls.openWire(engine.addresses());
     }
 
-    /** {@return the URL for Qpid JMS, with failover} */
+    /**
+     * {@return the URL for Qpid JMS, with failover}
+     *
+     * <p>Without the option {@code jms.requestTimeout}, Qpid JMS can wait for ever after a second fault.
+     */
     public String amqpUrl() {
         return JmsUrls.amqp(engine.addresses());
     }
 
-    /** {@return the addresses of the brokers as {@code host:port,host:port}, for clients of STOMP and other clients of AMQP 1.0} */
+    /**
+     * {@return the addresses of the brokers as {@code host:port,host:port}, for clients of STOMP and other clients of AMQP 1.0}
+     *
+     * <p>A STOMP client must follow these rules:
+     *
+     * <ul>
+     *   <li>A persistent message needs the header {@code persistent:true}.
+     *   <li>On Artemis, the client must mark a topic in one of two ways. It can begin the destination with {@code /topic/}. Or it
+     *       can set the header {@code destination-type} or {@code subscription-type} to {@code MULTICAST}.
+     *   <li>To make Artemis treat destinations with the prefix {@code /queue/} as queues, set the config
+     *       {@code acceptorConfigurations.artemis.params.anycastPrefix=/queue/}.
+     * </ul>
+     */
     public String addresses() {
         return String.join(",", engine.addresses());
     }
@@ -96,7 +122,7 @@ public final class JmsCluster extends ForwardingCluster implements RunningCluste
     }
 
     /**
-     * Returns the node with the lock that decides which broker of an Artemis pair is active.
+     * Returns the node with the lock that decides which broker of an Artemis pair is active. This node has the name {@code jms-lock}.
      *
      * @throws IllegalStateException if the cluster is no Artemis pair
      */
@@ -116,6 +142,9 @@ public final class JmsCluster extends ForwardingCluster implements RunningCluste
 
     /**
      * Returns the bodies of the messages that no consumer has acknowledged, as text and oldest first.
+     *
+     * <p>Artemis keeps dead letters in the queue {@code DLQ}, and expired messages in {@code ExpiryQueue}. Classic has the queue
+     * {@code ActiveMQ.DLQ}.
      *
      * @throws IllegalArgumentException if the broker has no such queue
      */
@@ -140,6 +169,33 @@ public final class JmsCluster extends ForwardingCluster implements RunningCluste
     /**
      * Checks that the brokers kept the promises of JMS. A confirmed persistent message stays until it is acknowledged, expires or becomes a dead letter. A consumer
      * gets the messages of one producer in their order. The summary names the messages that were lost, doubled or reordered although no promise was broken.
+     *
+     * <p>The check follows each message, including prefetched messages. It has these findings:
+     *
+     * <ul>
+     *   <li>{@code lost-message}: a message has vanished, although it was not acknowledged, expired, deleted or moved. The check
+     *       fails if the message was persistent and confirmed, or was the dead letter of such a message.
+     *   <li>{@code duplicate-message}: a client has sent an equal message after the answer to its send was lost, or two equal
+     *       messages have the same {@code JMSMessageID}. This never fails the check.
+     *   <li>{@code redelivered-message}: the broker has delivered a message again. This never fails the check.
+     *   <li>{@code reordered-message}: the messages of one producer, priority and delivery mode came out of order. The check fails
+     *       if the queue had one consumer, and the broker has run without an interruption.
+     * </ul>
+     *
+     * <p>The check has these limits:
+     *
+     * <ul>
+     *   <li>If a consumer acknowledges in a transaction, the check does not know whether the broker has answered the commit. So it
+     *       accepts a second delivery of such a message.
+     *   <li>Without a {@code JMSMessageID}, the check cannot match a confirmation to its message. So it treats such a message as
+     *       confirmed only when all concurrent sends of the connection are confirmed.
+     *   <li>The check treats a send in an XA transaction as confirmed only if the same connection commits the transaction. So it
+     *       misses the loss of a message that another connection has committed.
+     *   <li>If an XA transaction has prepared the acknowledgement of a message, the broker hides this message. The check cannot
+     *       distinguish a hidden message from a lost message, so it skips the message until a broker delivers it again.
+     *   <li>With Classic, the checks see a delayed message only when it is due. They ignore temporary queues, and subscriptions
+     *       that are not durable.
+     * </ul>
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken

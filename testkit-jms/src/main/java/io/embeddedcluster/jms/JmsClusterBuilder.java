@@ -80,7 +80,12 @@ public final class JmsClusterBuilder extends BuilderWithDefaults {
         return this;
     }
 
-    /** Sets a config of all brokers, by the broker's own name for it. {@link #start()} refuses a name that the broker does not know. */
+    /**
+     * Sets a config of all brokers, by the broker's own name for it. {@link #start()} refuses a name that the broker does not know.
+     *
+     * <p>Artemis takes broker properties. Classic takes the XML attributes of {@code <broker>} and of the default
+     * {@code <policyEntry>}. The testkit also refuses the settings for folders, connectors, clusters and security.
+     */
     public JmsClusterBuilder config(String name, String value) {
         config.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value"));
         return this;

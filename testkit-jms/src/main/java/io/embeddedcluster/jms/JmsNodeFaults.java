@@ -15,7 +15,11 @@ public final class JmsNodeFaults {
         this.general = general;
     }
 
-    /** Selects one kind of request of the clients of this broker. A dropped request or response takes all later frames of its direction with it. */
+    /**
+     * Selects one kind of request of the clients of this broker. A dropped request or response takes all later frames of its direction with it.
+     *
+     * <p>A client can need half a minute to notice that a fault has dropped a frame.
+     */
     public JmsRequestFaults request(JmsRequest request) {
         return new JmsRequestFaults(general.requests(request.name(), Set.of(request.name())), request);
     }
@@ -23,6 +27,8 @@ public final class JmsNodeFaults {
     /**
      * Selects the deliveries that this broker sends to consumers. Their subject is their queue or topic. After a dropped delivery, the client gets nothing more on
      * this connection, as on a network that has failed.
+     *
+     * <p>A client can prefetch a message, so the fault can fire long before your code calls {@code receive()}.
      */
     public MessageFaults messages() {
         return general.messages();

@@ -27,6 +27,7 @@ public final class JmsRequestFaults extends ForwardingRequestFaults<JmsRequestFa
     /**
      * Selects the requests about one queue. The end of a transaction is about the queues of its sends and acknowledgements.
      *
+     * @param name without a prefix, as in {@code orders}
      * @throws IllegalArgumentException for {@link JmsRequest#CONNECT}
      */
     public JmsRequestFaults queue(String name) {
@@ -36,6 +37,7 @@ public final class JmsRequestFaults extends ForwardingRequestFaults<JmsRequestFa
     /**
      * Selects the requests about one topic. The end of a transaction is about the topics of its sends and acknowledgements.
      *
+     * @param name without a prefix, as in {@code prices}
      * @throws IllegalArgumentException for {@link JmsRequest#CONNECT}
      */
     public JmsRequestFaults topic(String name) {

@@ -36,7 +36,7 @@ public @interface EmbeddedJms {
     /** {@return the topics that exist before the test begins} */
     String[] topics() default {};
 
-    /** {@return configs of all brokers, each as {@code key=value}, by the broker's own names} */
+    /** {@return configs of all brokers, each as {@code key=value}, by the broker's own names} {@link io.embeddedcluster.jms.JmsClusterBuilder#config} has the rules. */
     String[] config() default {};
 
     /** {@return whether the nodes record what their clients ask and are answered} */

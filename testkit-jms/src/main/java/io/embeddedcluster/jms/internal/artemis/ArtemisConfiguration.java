@@ -33,10 +33,12 @@ final class ArtemisConfiguration {
     private static final String DEAD_LETTERS = "DLQ";
     private static final String EXPIRED = "ExpiryQueue";
 
+    // Reference jms#differences-from-production: ports | often one for each protocol | one for all protocols
     private static final String ACCEPTOR_ADDRESS =
             "tcp://127.0.0.1:0?protocols=CORE,AMQP,STOMP,OPENWIRE;useEpoll=false;useKQueue=false;remotingThreads=3;quietPeriod=0;"
                     + "amqpDuplicateDetection=true;supportAdvisory=false;suppressInternalManagementObjects=false";
 
+    // Reference jms#what-is-not-supported: The testkit does not support networks of brokers, bridges, MQTT or TLS.
     /** The properties that would open a path beside the links, or move the data out of the folder. */
     private static final Pattern OF_THE_TESTKIT = Pattern.compile(
             "(?i)name|.*Directory|brokerInstance|persistenceEnabled|journalType|securityEnabled|JMX.*|networkCheck.*|(HAPolicy|store|cluster"
@@ -50,6 +52,7 @@ final class ArtemisConfiguration {
     @Limit("JMS")
     private static final int MEMORY_PERCENT = 25;
 
+    // Reference jms#differences-from-production: the size of one journal file of Artemis | 10 MiB | 1 MiB
     private static final int JOURNAL_FILE_BYTES = 1 << 20;
 
     /** The node ends a silent connection to the partner much earlier, in cluster time. */
@@ -68,6 +71,12 @@ final class ArtemisConfiguration {
      */
     static Configuration of(BrokerSpec spec, Path folder) throws Exception {
         ConfigurationImpl configuration = new ConfigurationImpl();
+        // Reference jms#differences-from-production: Artemis syncs its journal to the disk | before each receipt |
+        // never, because no fault loses what a broker has written
+        // Reference jms#differences-from-production: Artemis writes to its journal | in batches, every 3.3 ms | at once
+        // Reference jms#differences-from-production: Artemis blocks producers if the disk is full | at 90 % | never
+        // Reference jms#differences-from-production: the critical analyzer of Artemis | halts the JVM | off
+        // Reference jms#differences-from-production: authorization, JMX, the web console | as configured | off
         configuration.setBrokerInstance(folder.toFile());
         configuration
                 .setName(spec.name())
@@ -76,6 +85,7 @@ final class ArtemisConfiguration {
                 .setCriticalAnalyzer(false)
                 .setConfigurationFileRefreshPeriod(-1)
                 .setMaxDiskUsage(-1)
+                // The test has the same heap.
                 .setGlobalMaxSize(Runtime.getRuntime().maxMemory() / 100 * MEMORY_PERCENT)
                 .setJournalType(JournalType.NIO)
                 // Only a power loss could show a missing sync. The broker still writes before it answers.

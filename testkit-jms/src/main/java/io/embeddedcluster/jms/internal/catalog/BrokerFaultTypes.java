@@ -18,6 +18,8 @@ record BrokerFaultTypes(JmsEngine engine, List<ClusterNode> brokers) {
     private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(20);
 
     List<FaultType> all() {
+        // Reference jms#faults-by-name: `SEND`, `COMMIT` | `lose-memory` | the broker answers, is killed, and starts
+        // again. It loses all data that was only in its memory | It uses persistent messages and durable subscriptions
         FaultType loseMemory = FaultType.after(
                         "lose-memory",
                         2,
@@ -29,6 +31,8 @@ record BrokerFaultTypes(JmsEngine engine, List<ClusterNode> brokers) {
                     restart(context);
                 })
                 .with(FaultType.Trait.SPARES_INPUT);
+        // Reference jms#faults-by-name: a delivery (`MESSAGE`) | `restart-server` | the broker restarts instead of
+        // delivering the message | It connects and consumes again
         FaultType restart = FaultType.before(
                         "restart-server",
                         4,
@@ -36,6 +40,9 @@ record BrokerFaultTypes(JmsEngine engine, List<ClusterNode> brokers) {
                         FaultType.anyOf(EdgeRequest.MESSAGE))
                 .decides(new Verdict.Drop())
                 .does(BrokerFaultTypes::restart);
+        // Reference jms#faults-by-name: `SEND`, a delivery (`MESSAGE`), `ACKNOWLEDGE`, `PREPARE`, `COMMIT` |
+        // `fail-over` | the active broker of a pair dies, and the other broker takes over | It knows the addresses of
+        // both brokers, and repeats a transaction that was rolled back
         FaultType failOver = FaultType.before(
                         "fail-over",
                         2,

@@ -20,6 +20,7 @@ import org.apache.activemq.util.SubscriptionKey;
 /** Opens and reads KahaDB, the default store. */
 final class ClassicStore {
 
+    // Reference jms#differences-from-production: the size of one journal file of Classic | 32 MiB | 1 MiB
     /** The default of 32 MiB would make each image slow. */
     private static final int JOURNAL_FILE_BYTES = 1024 * 1024;
 

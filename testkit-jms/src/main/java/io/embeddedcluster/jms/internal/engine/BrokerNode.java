@@ -215,6 +215,9 @@ final class BrokerNode implements NodeProgram, BrokerListener {
         history.ledger.deleted(term, queue);
     }
 
+    // Reference jms#differences-from-production: an Artemis broker of a pair gets a send while it shuts down | can
+    // confirm the send, although its backup lacks the message | resets the connection without a confirmation, unless
+    // `gracefulShutdownEnabled` is set
     @Override
     public void shutdown(Runnable done) {
         stopServing("was shut down");

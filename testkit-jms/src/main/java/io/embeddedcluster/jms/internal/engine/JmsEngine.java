@@ -65,6 +65,8 @@ public final class JmsEngine extends LiveEngine {
     private static final Duration DEFECT_INTERVAL = Duration.ofMillis(100);
 
     private static final DiskPolicy DISK = new DiskPolicy(DiskSpace.unlimited(), true);
+    // Reference jms#what-is-not-supported: The brokers do not support `powerLoss()`, `vanish()`, `wipe()` and
+    // `pause()`. The testkit cannot slow a broker down, or disturb its disk or its clock.
     private static final Set<Capability> CAPABILITIES = Set.of(
             NodeCapability.KILL,
             NodeCapability.SHUTDOWN,
@@ -249,6 +251,8 @@ public final class JmsEngine extends LiveEngine {
                 return super.forget(links, description, share, resetsSender);
             }
 
+            // Reference jms#pairs: a single broker or the active Classic broker is cut off | its clients wait. The
+            // testkit cannot cut the network between two Classic brokers, and refuses such a fault
             private void requireTraffic(Collection<LinkName> links, String description) {
                 List<String> names = nodes.stream().map(NodeControl::name).toList();
                 if (sharesStore()

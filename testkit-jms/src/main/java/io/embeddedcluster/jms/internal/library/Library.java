@@ -33,6 +33,8 @@ public enum Library {
         this.oldestVersion = oldestVersion;
     }
 
+    // Reference jms#another-release-of-the-broker: To run another release of the broker, set the system property
+    // `embeddedjms.artemis.home` or `embeddedjms.classic.home` to its folder.
     /** {@return the setting that names a folder with the user's own release} */
     public String homeSetting() {
         return "embeddedjms." + name().toLowerCase(Locale.ROOT) + ".home";
@@ -59,6 +61,7 @@ public enum Library {
         return "testkit-jms-" + name().toLowerCase(Locale.ROOT);
     }
 
+    // Reference jms#another-release-of-the-broker: The release must be Artemis 2.40 or newer, or Classic 6.1 or newer.
     /**
      * Reads the jars of an unpacked release, or of a plain folder.
      *

@@ -69,6 +69,8 @@ final class Store {
         }
     }
 
+    // Reference jms#differences-from-production: the second broker of a Classic pair takes over the shared store | when
+    // it gets the file lock | when the first broker has stopped
     /** Ends a run, calls back, and gives the folder to the next run. */
     void end(BrokerLife run, boolean isKill, Runnable whenEnded) {
         run.end(isKill);

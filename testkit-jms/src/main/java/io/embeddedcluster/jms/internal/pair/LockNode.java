@@ -25,6 +25,8 @@ public final class LockNode implements NodeProgram {
     /** The name of the node. */
     public static final NodeName NAME = new NodeName("jms-lock");
 
+    // Reference jms#differences-from-production: the lock that the active broker of an Artemis pair holds | a ZooKeeper
+    // ensemble or a file | a small lock service of the testkit (the node `jms-lock`), with a lease of 2 s
     /** How long a broker keeps the lock after a wish. */
     static final Duration LEASE = Duration.ofSeconds(2);
 

@@ -85,6 +85,8 @@ public final class PairMember implements PairLock {
         host.timers().scheduleLoosely(WISH_INTERVAL, this::tick);
     }
 
+    // Reference jms#pairs: the active Artemis broker is cut off | it disconnects its clients before the backup takes
+    // over. When the network heals, it becomes the backup
     private void endLateLease() {
         if (leaseEndNanos != NO_LEASE && !isHeld()) {
             forgetLock();
@@ -140,6 +142,8 @@ public final class PairMember implements PairLock {
         }
     }
 
+    // Reference jms#pairs: the lock service of an Artemis pair (the node `jms-lock`) is down or unreachable | no
+    // Artemis broker is active
     @Override
     public boolean isHeld() {
         return host.clock().nanos() < leaseEndNanos;

@@ -93,6 +93,10 @@ public final class RelayedConnection implements StreamHandler {
         broker.close();
     }
 
+    // Reference jms#what-is-not-supported: The testkit can read CORE, OpenWire 9 to 12 with size prefixes, AMQP 1.0,
+    // and STOMP 1.0 to 1.2. It cannot read other frames, or a re-attached CORE session (`confirmationWindowSize`). The
+    // [log of events](README.md#words) then has the entry `connection-unreadable`. The connection still works, but no
+    // fault hits its requests, and the testkit records neither these requests nor their confirmations.
     private void stopReading(String reason) {
         isUnreadable = true;
         host.journal().record("connection-unreadable", "peer=" + client.peer() + " reason=" + reason);
@@ -150,6 +154,8 @@ public final class RelayedConnection implements StreamHandler {
             }
         }
 
+        // Reference jms#what-is-not-supported: If the client or the broker closes only one direction of a TCP
+        // connection, the testkit closes the whole connection.
         /** The sender has gone. Its end arrives behind its last frame, and is lost with this frame. */
         void end() {
             hasEnded = true;
