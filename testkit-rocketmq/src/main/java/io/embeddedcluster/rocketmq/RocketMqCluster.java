@@ -19,9 +19,17 @@ import java.util.stream.Collectors;
 /**
  * Running RocketMQ name servers and brokers in this JVM. Clients connect over TCP on the loopback address.
  *
- * <p>The {@link #nodes()} are the name servers, and after them the brokers of each group.
+ * <p>The {@link #nodes()} are the name servers, and after them the brokers of each group. They have names such as {@code namesrv-1} and {@code broker-a-2}.
  *
  * <p>A question about a group of brokers or a topic waits half a minute for the masters, and then throws an {@link IllegalStateException}.
+ *
+ * <p>If you check your application's work against a topic, {@code namedBy} says which field of a message identifies the work. A
+ * message has the fields {@code body}, {@code TAGS} and {@code KEYS}, and one field for each of your properties. The check
+ * {@code inOrderPerKey} compares the order of the messages with the same {@code KEYS}. For messages without {@code KEYS}, it
+ * compares the order within each queue. It ignores the order of delayed messages.
+ *
+ * <p>The {@link #history()} has the operations {@code send}, {@code pull}, {@code send-back}, {@code end-transaction},
+ * {@code query-offset}, {@code commit-offset}, {@code lock} and {@code unlock}.
  *
  * <p>Threading: any thread.
  */
@@ -103,6 +111,9 @@ public final class RocketMqCluster extends ForwardingCluster implements RunningC
      * Returns the bodies that the masters have in a topic as text, oldest first. Consumers remove no messages. A delayed message counts when it is
      * due, and the message of a transaction after its commit.
      *
+     * <p>This method and the checks decompress LZ4 and Zstandard bodies with the libraries of RocketMQ's Java client. The
+     * stand-alone program lacks these libraries, and decompresses only zlib.
+     *
      * @throws IllegalArgumentException if no master has the topic
      * @throws IllegalStateException if the bodies would fill more than a quarter of the heap
      */
@@ -138,6 +149,25 @@ public final class RocketMqCluster extends ForwardingCluster implements RunningC
     /**
      * Checks that the masters have each message that the settings of the brokers had promised to keep. The summary names the messages that were
      * lost, doubled or reordered although no promise was broken.
+     *
+     * <p>The check compares the sends that a master has confirmed with the messages in its log. It regards a message as delivered
+     * as soon as a client has prefetched it, even if your listener has not seen it. It has these findings, of which only a lost
+     * message can fail it:
+     *
+     * <ul>
+     *   <li>{@code lost-message}: a message was acknowledged, but no master has it.
+     *   <li>{@code duplicate-message}: two messages have the same id, or a client has sent the same body again after a send without
+     *       {@code SEND_OK}.
+     *   <li>{@code redelivered-message}: a consumer group has received a message again. This is normal for broadcasts and seeks.
+     *   <li>{@code reordered-message}: a retried message has arrived after messages that were sent later.
+     *   <li>{@code skipped-messages}: a consumer group has missed messages, because of a filter, a later offset, a queue that no
+     *       consumer reads, or retention.
+     *   <li>{@code abandoned-transaction}: no producer has committed or rolled back the transaction, so the master has discarded
+     *       its message.
+     * </ul>
+     *
+     * <p>After {@code wipe()}, or after a power loss in a group with slaves and a controller, the check passes even if messages
+     * from before this fault are lost. It still reports these messages.
      *
      * @return the result, without anomalies
      * @throws io.embeddedcluster.check.CheckFailedError if a promise was broken

@@ -49,7 +49,7 @@ public final class RocketMqClusterBuilder {
 
     RocketMqClusterBuilder() {}
 
-    /** Sets the number of name servers: 1, which is the default, to 5. A failover needs most of them. */
+    /** Sets the number of name servers: 1, which is the default, to 5. A failover needs a majority of them. */
     public RocketMqClusterBuilder nameServers(int count) {
         nameServerCount = within("nameServers", count, 1, MOST_NAME_SERVERS);
         return this;
@@ -69,6 +69,9 @@ public final class RocketMqClusterBuilder {
 
     /**
      * Adds a topic, whose route exists when the cluster has started.
+     *
+     * <p>If you do not add a topic, the first send creates it. A consumer finds such a topic only when the consumer next polls the
+     * name server.
      *
      * @param topic a name for four queues in each group, or a name with another number, such as {@code orders:1}
      */

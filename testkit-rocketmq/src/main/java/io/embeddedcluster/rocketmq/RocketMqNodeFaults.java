@@ -22,6 +22,9 @@ public final class RocketMqNodeFaults {
     /**
      * Selects one kind of request. A dropped or delayed request does not hold up the other requests of its connection.
      *
+     * <p>A one-way request has no response that could be lost. {@code loseAnswer()} still breaks the connection after the broker
+     * has handled the request.
+     *
      * @throws IllegalArgumentException if this kind of node never gets the request
      */
     public RocketMqRequestFaults request(RocketMqRequest request) {

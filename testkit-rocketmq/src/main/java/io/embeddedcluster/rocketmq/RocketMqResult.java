@@ -6,7 +6,7 @@ public enum RocketMqResult {
     FLUSH_DISK_TIMEOUT,
     /** The message has not reached the slaves in time. */
     FLUSH_SLAVE_TIMEOUT,
-    /** The master has no slave for the message. */
+    /** The master has no slave for the message. A real broker gives this result only in RocketMQ 4. */
     SLAVE_NOT_AVAILABLE,
     /** The node has too much work, and refuses the request. */
     SYSTEM_BUSY,

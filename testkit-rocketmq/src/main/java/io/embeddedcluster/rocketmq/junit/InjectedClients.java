@@ -15,11 +15,14 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 /** Makes the clients of a test. Only this class links to rocketmq-client, and only to the API that versions 4.9 and 5 share. */
 final class InjectedClients {
 
+    // Reference rocketmq#rocketmqs-java-client: The start of a consumer of `rocketmq-client` 5 can take 30 s.
     /** By default, a client learns of a new master, and a new master of a client, only after 30 s. */
     private static final int POLL_MILLIS = 100;
 
     private static final int HEARTBEAT_MILLIS = 500;
 
+    // Reference rocketmq#rocketmqs-java-client: The first request in a JVM loads many classes. On an overloaded
+    // machine, it can exceed the client's timeout of 3 s.
     /** The first send of a JVM loads so many classes that the default of 3 s can end on a busy machine. */
     private static final int SEND_TIMEOUT_MILLIS = 10_000;
 
@@ -54,6 +57,9 @@ final class InjectedClients {
                 .asSenderOfTest(rocket, request -> request.clientId().equals(group));
     }
 
+    // Reference rocketmq#rocketmqs-java-client: `send` of `rocketmq-client` 5 throws an `IllegalStateException` if the
+    // client has no route for the topic and reaches no name server.
+    // Reference rocketmq#rocketmqs-java-client: The client writes to `~/logs/rocketmqlogs` and `~/.rocketmq_offsets`.
     /** Clients with one instance name share their connections, and a broadcasting consumer keeps its offsets in a file with this name. */
     private static <C extends ClientConfig> C connect(C client, RocketMqCluster rocket, int number) {
         client.setNamesrvAddr(rocket.nameServerAddress());

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 
 /** Shows the clients of a broker. The records have the names of the protocol's JSON. */
 public record ClientRequests(Groups groups) {
+    // Reference rocketmq#mqadmin: clients | `consumerConnection`, `producerConnection`
     /** Adds the handlers. */
     public void addTo(Handlers handlers) {
         handlers.answer(RequestCode.QUERY_TOPIC_CONSUME_BY_WHO, request -> readers(request.field("topic")));

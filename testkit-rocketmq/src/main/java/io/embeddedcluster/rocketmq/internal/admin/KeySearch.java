@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
+// Reference rocketmq#mqadmin: messages | `queryMsgByKey`, `queryMsgByUniqueKey`, `queryMsgById`, `queryMsgByOffset`
 /**
  * Finds messages by a key, by their id or by their tag. It reads the log, where RocketMQ has an index.
  *

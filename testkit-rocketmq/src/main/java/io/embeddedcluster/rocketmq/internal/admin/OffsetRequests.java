@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 public record OffsetRequests(Broker broker, Groups groups) {
     private static final Duration RATE_PERIOD = Duration.ofMinutes(1);
 
+    // Reference rocketmq#mqadmin: offsets | `consumerProgress`, `resetOffsetByTime`
     /** Adds the handlers. */
     public void addTo(Handlers handlers) {
         handlers.answer(RequestCode.GET_TOPIC_STATS_INFO, request -> ofTopic(request.field("topic")));
@@ -81,6 +82,7 @@ public record OffsetRequests(Broker broker, Groups groups) {
                 Math.max(0, broker.store().storeMillis(queue, committed - 1)));
     }
 
+    // Reference rocketmq#mqadmin: A reset of offsets can take 20 s to reach a consumer.
     /** As in RocketMQ 5, {@code isForce} does not count, and a consumer learns the new offset at the end of a pull. */
     private Frame reset(Frame request) {
         String name = request.field("topic");

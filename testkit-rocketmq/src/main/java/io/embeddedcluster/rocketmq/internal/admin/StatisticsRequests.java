@@ -35,6 +35,7 @@ public record StatisticsRequests(Broker broker) {
             "msgGetTotalYesterdayMorning",
             "msgGetTotalTodayMorning");
 
+    // Reference rocketmq#mqadmin: the cluster | `clusterList`, `statsAll`
     /** Adds the handlers. */
     public void addTo(Handlers handlers) {
         handlers.answer(RequestCode.GET_BROKER_RUNTIME_INFO, request -> status());
@@ -48,6 +49,8 @@ public record StatisticsRequests(Broker broker) {
         });
     }
 
+    // Reference rocketmq#brokers-and-routes: the status of a broker | has many values | has the version, the role and
+    // the counts of messages; threads, timers and the disk show 0
     private Frame status() {
         Predicate<Traffic.Counter> sends = Traffic.Counter::isOfSends;
         StoredMessage first = broker.store().find(broker.store().startOffset());
@@ -89,6 +92,8 @@ public record StatisticsRequests(Broker broker) {
                         count(counter::equals, Duration.ofDays(1))));
     }
 
+    // Reference rocketmq#brokers-and-routes: counts and rates of messages | come from samples, so they lag | are exact
+    // at once; "today" means the last 24 hours
     private Count count(Predicate<Traffic.Counter> counters, Duration period) {
         Traffic.Sum sum = broker.traffic().sum(counters, period);
         return new Count(

@@ -17,6 +17,8 @@ final class TopicAttributes {
     private static final String TYPE = "message.type";
     private static final Pattern CHANGE = Pattern.compile("\\+([^=]+)=(.+)|-([^=]+)");
 
+    // Reference rocketmq#what-is-not-supported: Topics of the types `PRIORITY` and `LITE`, or with compaction, batch
+    // queues or `reserve.time`: the request to create such a topic gets the response code 1.
     /** The other values need stores that our brokers do not have. */
     private static final Map<String, List<String>> VALUES = Map.of(
             TYPE,

@@ -41,6 +41,7 @@ public final class TopicRequests {
         this.offsets = offsets;
     }
 
+    // Reference rocketmq#mqadmin: topics | `updateTopic`, `topicList`, `topicRoute`, `topicStatus`, `deleteTopic`
     /** Adds the handlers. */
     public void addTo(Handlers handlers) {
         handlers.on(RequestCode.UPDATE_AND_CREATE_TOPIC, this::create);
@@ -55,6 +56,7 @@ public final class TopicRequests {
             throw invalid(complaint);
         });
         refuseSystemTopic(name);
+        // Reference rocketmq#what-is-not-supported: The flag `order` of a topic: the request gets the response code 29.
         if (request.field("order", "").equals("true")) {
             throw invalid("the testkit has no topics with the flag order; leave it out");
         }

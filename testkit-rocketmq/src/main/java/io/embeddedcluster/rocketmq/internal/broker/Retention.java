@@ -28,6 +28,9 @@ public final class Retention {
         lookLater();
     }
 
+    // Reference rocketmq#brokers-and-routes: the hours of `deleteWhen` | are in local time | are in UTC
+    // Reference rocketmq#brokers-and-routes: a disk that is nearly full | makes the broker delete old messages early |
+    // deletes nothing
     private void lookLater() {
         broker.host().timers().scheduleLoosely(broker.config().duration("cleanResourceInterval"), () -> {
             int hourInUtc =
@@ -39,6 +42,10 @@ public final class Retention {
         });
     }
 
+    // Reference rocketmq#effects-of-the-settings: retention | A broker deletes a full log file after
+    // `fileReservedTime`, even if no consumer has read it. It does so only in the hours of `deleteWhen`, by default
+    // from 04:00 UTC. To test retention, make the files small with `mappedFileSizeCommitLog=4096`, and move the
+    // broker's clock forward
     /** Deletes the files whose last message is older than {@code fileReservedTime}. */
     public void deleteExpired() {
         Duration kept = Duration.ofHours(broker.config().intValue("fileReservedTime"));

@@ -23,6 +23,8 @@ public final class Topics implements Copied {
         this.file = file;
     }
 
+    // Reference rocketmq#brokers-and-routes: the topics of a new broker | include about ten system topics | `TBW102`,
+    // the topic for replies, and the declared topics
     void recover(NodeSetup setup) {
         file.read().ifPresentOrElse(this::load, () -> {
             byName.put(SystemTopics.REPLIES, TopicConfig.of(SystemTopics.REPLIES, 1));

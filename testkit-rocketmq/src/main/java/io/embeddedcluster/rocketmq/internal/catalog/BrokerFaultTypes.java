@@ -30,7 +30,11 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
 
     List<FaultType> all() {
         Predicate<String> sends = FaultType.anyOf("SEND");
+        // Reference rocketmq#faults-by-name: `END_TRANSACTION` | `lose-decision` | the commit or rollback is lost, so
+        // the broker must ask a producer for the result of the transaction | It looks the result up in its database
         List<FaultType> all = new ArrayList<>(List.of(
+                // Reference rocketmq#faults-by-name: `SEND` | `busy-broker` | the broker refuses the message with
+                // `SYSTEM_BUSY` | It waits for the result of the send, and sends again
                 FaultType.before("busy-broker", 2, "{node} was busy, and refused the message", sends)
                         .decides(new Verdict.AnswerWithError(ResponseCode.SYSTEM_BUSY.name()))
                         .with(
@@ -64,6 +68,9 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
                         .scheduledAs(ApplicationFault.ADD_MEMBER, "a consumer group", this::rebalanceOne),
                 FaultType.withoutMoment("expel-member")
                         .scheduledAs(ApplicationFault.EXPEL_MEMBER, "a member of a consumer group", this::expelOne)));
+        // Reference rocketmq#faults-by-name: `fail-over`, `fail-over-after` and `lose-unreplicated` need a broker with
+        // slaves, and do not exist with `enableControllerMode=false`. Each of these faults lasts until the clients know
+        // the new master and pull messages again, but at most 70 s.
         if (engine.plan().layout().hasController()) {
             all.add(FaultType.before(
                             "fail-over",
@@ -89,6 +96,9 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         return all;
     }
 
+    // Reference rocketmq#faults-by-name: an [effect](../checks.md#effects) that the application reports, such as a
+    // shipment | `rebalance` | other consumers join the group, and own its queues for a short time. So your consumer
+    // cannot commit the message that it is working on | It tolerates a second delivery
     /** The effect waits meanwhile, so its consumer cannot commit the message before it loses the queue. */
     private void rebalance(FaultContext context) {
         ConsumerGroups groups = new ConsumerGroups(engine);
@@ -101,6 +111,10 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         visits.forEach(visit -> visit.end().run());
     }
 
+    // Reference rocketmq#faults-by-name: `SEND`, `SEND_BACK`, `END_TRANSACTION`, `COMMIT_OFFSET` | `fail-over` | the
+    // master dies, and a slave takes over. The old master returns as a slave | It sends again
+    // Reference rocketmq#faults-by-name: `PULL` | `fail-over-after` | the master dies instead of delivering the
+    // messages, and a slave takes over. The old master returns as a slave | It tolerates a second delivery
     /** After the first fault of a pair of faults, a slave can still be copying the log. */
     private void failOver(FaultContext context) {
         context.await(LIMIT, engine::hasRecovered);
@@ -109,6 +123,8 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         startAsSlave(context);
     }
 
+    // Reference rocketmq#faults-by-name: `SEND` | `lose-unreplicated` | the master answers before its slaves have the
+    // message, and dies | It uses brokers with `allAckInSyncStateSet=true`, and accepts only the result `SEND_OK`
     private void loseUnreplicated(FaultContext context) {
         context.await(LIMIT, engine::hasRecovered);
         String peer = context.request().peer();

@@ -24,20 +24,34 @@ final class FailoverSettings {
 
     static void addTo(ConfigDefinitions all) {
         ConfigRule positive = ConfigRule.atLeast(1);
+        // Reference rocketmq#settings: fixed roles | `enableControllerMode`, `brokerRole`, `slaveReadEnable`
+        // Reference rocketmq#brokers-and-routes: `enableControllerMode` | is false by default | is true by default
         all.add("enableControllerMode", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("brokerRole", ConfigType.STRING, "ASYNC_MASTER", ConfigRule.oneOf("ASYNC_MASTER", "SYNC_MASTER"));
         all.add("slaveReadEnable", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
+        // Reference rocketmq#settings: replication | `allAckInSyncStateSet`, `inSyncReplicas`, `minInSyncReplicas`,
+        // `slaveTimeout`, `haSendHeartbeatInterval`, `haMaxTimeSlaveNotCatchup`, `haHousekeepingInterval`,
+        // `checkSyncStateSetPeriod`
         all.add("allAckInSyncStateSet", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
         all.add("inSyncReplicas", ConfigType.INT, "1", positive);
         all.add("minInSyncReplicas", ConfigType.INT, "1", positive);
+        // Reference rocketmq#settings: elections | `enableElectUncleanMaster`, `brokerHeartbeatInterval`,
+        // `controllerHeartBeatTimeoutMills`, `scanNotActiveBrokerInterval`
         all.add("enableElectUncleanMaster", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
+        // Reference rocketmq#shorter-timers: `brokerHeartbeatInterval` | 1 s | 100 ms
         all.add("brokerHeartbeatInterval", ConfigType.INT, "100", positive);
+        // Reference rocketmq#shorter-timers: `scanNotActiveBrokerInterval` | 5 s | 100 ms
         all.add("scanNotActiveBrokerInterval", ConfigType.INT, "100", positive);
+        // Reference rocketmq#shorter-timers: `haSendHeartbeatInterval`, `checkSyncStateSetPeriod` | 5 s | 200 ms
         all.add("haSendHeartbeatInterval", ConfigType.INT, "200", positive);
         all.add("checkSyncStateSetPeriod", ConfigType.INT, "200", positive);
+        // Reference rocketmq#shorter-timers: `slaveTimeout` | 3 s | 750 ms
         all.add("slaveTimeout", ConfigType.INT, "750", positive);
+        // Reference rocketmq#shorter-timers: `controllerHeartBeatTimeoutMills` | 10 s | 1 s
         all.add("controllerHeartBeatTimeoutMills", ConfigType.INT, "1000", positive);
+        // Reference rocketmq#shorter-timers: `haMaxTimeSlaveNotCatchup` | 15 s | 1.5 s
         all.add("haMaxTimeSlaveNotCatchup", ConfigType.INT, "1500", positive);
+        // Reference rocketmq#shorter-timers: `haHousekeepingInterval` | 20 s | 2 s
         all.add("haHousekeepingInterval", ConfigType.INT, "2000", positive);
     }
 

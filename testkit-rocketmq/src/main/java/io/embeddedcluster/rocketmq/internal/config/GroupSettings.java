@@ -11,10 +11,18 @@ final class GroupSettings {
 
     static void addTo(ConfigDefinitions all) {
         ConfigRule positive = ConfigRule.atLeast(1);
+        // Reference rocketmq#settings: routes | `registerNameServerPeriod`, `brokerNotActiveTimeoutMillis`
+        // Reference rocketmq#shorter-timers: `registerNameServerPeriod` | 30 s | 1 s
         all.add("registerNameServerPeriod", ConfigType.INT, "1000", positive);
+        // Reference rocketmq#shorter-timers: `brokerNotActiveTimeoutMillis`, after which a silent broker leaves the
+        // routes | 2 min. The setting has an effect only with `enableSlaveActingMaster` | 10 s
         all.add("brokerNotActiveTimeoutMillis", ConfigType.INT, "10000", positive);
+        // Reference rocketmq#settings: consumer groups | `autoCreateSubscriptionGroup`, `enablePropertyFilter`,
+        // `flushConsumerOffsetInterval`, `accessMessageInMemoryMaxRatio`, `channelExpiredTimeout`,
+        // `rocketmq.broker.rebalance.lockMaxLiveTime`
         all.add("autoCreateSubscriptionGroup", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("enablePropertyFilter", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
+        // Reference rocketmq#shorter-timers: `flushConsumerOffsetInterval` | 5 s | 1 s
         all.add("flushConsumerOffsetInterval", ConfigType.INT, "1000", positive);
         all.add("accessMessageInMemoryMaxRatio", ConfigType.INT, "40", ConfigRule.between(0, 100));
         // These two keep RocketMQ's defaults, because the timers of the user's clients depend on them.

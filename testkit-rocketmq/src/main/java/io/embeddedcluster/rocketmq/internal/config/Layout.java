@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 /** The nodes of a cluster, and their names. */
 public record Layout(int nameServerCount, int groupCount, int replicasPerGroup, boolean hasFixedRoles) {
 
+    // Reference rocketmq#mqadmin: The cluster has the name `DefaultCluster`.
     /** The name of the cluster in routes and in messages. */
     public static final String CLUSTER_NAME = "DefaultCluster";
 

@@ -36,6 +36,7 @@ public final class RocketMqConfig implements ConfigReader {
         return DEFINITIONS;
     }
 
+    // Reference rocketmq#what-is-not-supported: The VIP channel, DLedger and `enableSlaveActingMaster`.
     private static SortedMap<String, ConfigDefinition> define() {
         ConfigDefinitions all = new ConfigDefinitions();
         StoreSettings.addTo(all);

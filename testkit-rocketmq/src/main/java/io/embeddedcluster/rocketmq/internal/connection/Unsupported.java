@@ -19,6 +19,8 @@ final class Unsupported {
 
     private Unsupported() {}
 
+    // Reference rocketmq#what-is-not-supported: POP, ACLs, and `mqadmin` beyond the [common commands](#mqadmin): the
+    // request gets the response code 3 (not supported). The response says what to do, or the node logs a warning.
     static Optional<String> adviceOnRequest(int code) {
         if (code == 400 || code == 401 || (code >= 200_050 && code <= 200_056)) {
             return Optional.of("the testkit has no POP consumers and assigns no queues; use setClientRebalance(true)");
@@ -29,6 +31,8 @@ final class Unsupported {
         return Optional.empty();
     }
 
+    // Reference rocketmq#what-is-not-supported: The gRPC client and TLS: the node closes the connection, with a message
+    // that says what to do.
     /** No frame begins with one of these bytes, because it would be too long. */
     static Optional<String> adviceOnConnection(byte firstByte) {
         return switch (firstByte) {

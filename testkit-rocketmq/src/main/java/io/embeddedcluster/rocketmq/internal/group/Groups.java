@@ -132,6 +132,9 @@ public final class Groups {
         return Frame.success().withJson(Map.of("consumerIdList", ids));
     }
 
+    // Reference rocketmq#effects-of-the-settings: a new consumer group | also reads old messages that the broker still
+    // has in memory, even with `CONSUME_FROM_LAST_OFFSET`. To imitate a topic whose old messages have left the memory,
+    // set `accessMessageInMemoryMaxRatio=0`
     /** A new group begins at 0 while the first message of the queue is in memory, whatever its consumers have asked for. */
     private Frame queryOffset(Frame request) {
         QueueName queue = queueOf(request);
@@ -187,12 +190,15 @@ public final class Groups {
         return Frame.success();
     }
 
+    // Reference rocketmq#mqadmin: consumer groups | `updateSubGroup`, `deleteSubGroup`
     private Frame configure(Frame request) {
         Json body = Json.read(request.body());
         GroupConfig group = GroupConfig.of(body);
         GroupConfigs.complaintAbout(group.groupName()).ifPresent(complaint -> {
             throw new RequestException(ResponseCode.INVALID_PARAMETER, complaint);
         });
+        // Reference rocketmq#what-is-not-supported: Other values than the defaults for `retryQueueNums`, `brokerId` and
+        // `notifyConsumerIdsChangedEnable` of a group: the request gets the response code 29.
         if (body.number("retryQueueNums", 1) != 1
                 || body.number("brokerId", 0) != 0
                 || !body.flag("notifyConsumerIdsChangedEnable", true)) {

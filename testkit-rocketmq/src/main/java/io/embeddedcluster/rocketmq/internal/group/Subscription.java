@@ -50,6 +50,9 @@ public record Subscription(String topic, String type, String expression, long ve
                         .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    // Reference rocketmq#effects-of-the-settings: SQL filters | need `enablePropertyFilter=true`. They have the same
+    // traps as in RocketMQ. `price > 10` does not match the price `10.5`, so write `price > 10.0`. `LIKE` matches
+    // nothing, so write `STARTSWITH`. `NOT` needs parentheses
     /**
      * Returns the test of an SQL filter for the properties of a message; empty if the expression is not valid.
      *

@@ -22,9 +22,14 @@ record RocketMqCommands(RocketMqCluster rocket) {
         CommandTable conditions = new CommandTable("condition");
         conditions.order("recovered", 0, none -> rocket.await().isRecovered());
         CommandTable commands = new CommandTable("command");
+        // Reference rocketmq#commands-of-the-stand-alone-program: `master broker-a`, `messages orders`, `dead-letters
+        // shipping` | print the master of a group of brokers, the messages of a topic, or the dead letters of a
+        // consumer group
         commands.ask("master <group>", 1, words -> rocket.masterOf(words.get(0)).name());
         commands.ask("messages <topic>", 1, words -> Json.of(rocket.messages(words.get(0))));
         commands.ask("dead-letters <consumer-group>", 1, words -> Json.of(rocket.deadLetters(words.get(0))));
+        // Reference rocketmq#commands-of-the-stand-alone-program: `await recovered` | waits until the cluster has
+        // recovered from its faults
         commands.askWithMore("await recovered", 1, words -> conditions.run(String.join(" ", words)));
         new RequestFaultCommands(this::requests).addTo(commands);
         commands.askWithMore(

@@ -59,6 +59,8 @@ final class Appender {
         }
     }
 
+    // Reference rocketmq#messages-and-transactions: the error text (remark) for a malformed request, an empty body or a
+    // batch above the limit | names a Java exception | names the mistake
     void checkSize(int bodyBytes, boolean isBatch) {
         // observed: 5.5.0 fails with an exception, so the client tries again.
         if (bodyBytes == 0 || (isBatch && bodyBytes > mostBodyBytes)) {

@@ -145,6 +145,9 @@ final class Delays {
         }
     }
 
+    // Reference rocketmq#messages-and-transactions: a message that is scheduled more than two days ahead | is written
+    // to the log again, so it survives when retention deletes the old log file | is lost when retention deletes its log
+    // file
     /** {@return false if the broker must try again} As in RocketMQ, a message is dropped if it has expired, or if its properties have become too long. */
     private boolean release(StoredMessage stored) {
         if (stored.logOffset() < broker.store().startOffset()) {

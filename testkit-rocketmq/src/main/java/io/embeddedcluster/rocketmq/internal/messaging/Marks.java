@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+// Reference rocketmq#faults-by-name: After a kill, a master can deliver a delayed message a second time, or ask a
+// producer about a transaction again.
 /**
  * Remembers which waiting messages a master has dealt with. It writes their log offsets into the log, many at a time and a little later.
  * So after a crash or a failover, the next master deals with the last messages again, and consumers get duplicates, as in RocketMQ.

@@ -63,6 +63,8 @@ record PullRules(Broker broker, Groups groups, Exchange exchange, String group) 
                 Frame.response(ResponseCode.NO_PERMISSION).withRemark(remark).with("forbiddenType", type));
     }
 
+    // Reference rocketmq#messages-and-transactions: a pull that brings its own malformed SQL filter | gets all messages
+    // | gets the response code 23 (`SUBSCRIPTION_PARSE_FAILED`)
     MessageFilter filter(String topic) {
         Frame request = exchange.request();
         Subscription subscription = hasOwnSubscription()

@@ -47,6 +47,9 @@ final class Pulls {
         String group = request.field("consumerGroup");
         int flags = request.intField("sysFlag");
         long waitMillis = Math.min(request.longField("suspendTimeoutMillis"), LONGEST_WAIT_MILLIS);
+        // Reference rocketmq#effects-of-the-settings: `slaveReadEnable=true` | Consumers read from a slave while the
+        // master is down. The master does not learn the offsets that they commit meanwhile. This setting needs
+        // `enableControllerMode=false`: with a controller, only a master serves pulls
         if (!broker.config().booleanValue("slaveReadEnable")) {
             Messaging.requireMaster(broker);
         }
@@ -81,6 +84,9 @@ final class Pulls {
         }
     }
 
+    // Reference rocketmq#messages-and-transactions: a pull is waiting, and a message arrives that its tag filter does
+    // not match | the pull waits for up to 5 s more | the pull gets the response code 20 (`PULL_RETRY_IMMEDIATELY`) at
+    // once
     /** Looks for pulls that can go on, after the tasks that are queued. So one answer can have the messages of many sends. */
     void lookSoon() {
         if (!isLookDue && !waiting.isEmpty()) {

@@ -84,6 +84,8 @@ final class Transactions {
         if (!broker.replication().isMaster()) {
             return Frame.response(ResponseCode.SLAVE_NOT_AVAILABLE);
         }
+        // Reference rocketmq#messages-and-transactions: a producer ends a transaction with the state "unknown", in a
+        // request that expects a response | gets no response | gets the response code 0 (success)
         if (decision != COMMIT && decision != ROLLBACK) {
             return Frame.success();
         }
@@ -127,6 +129,9 @@ final class Transactions {
         }
     }
 
+    // Reference rocketmq#messages-and-transactions: an open transaction is due for its check, but its half message is
+    // stored behind that of a transaction that is not due yet | the check waits until the other transaction is due or
+    // has ended | the broker checks the transaction at once
     private void checkLater() {
         if (!isCheckDue && !open.isEmpty()) {
             isCheckDue = true;
@@ -140,6 +145,9 @@ final class Transactions {
         }
     }
 
+    // Reference rocketmq#messages-and-transactions: the master drops an open transaction, and no longer asks a producer
+    // for its result | `fileReservedTime` after the send | `fileReservedTime` after the broker has last asked a
+    // producer about it
     private void checkIfOld(StoredMessage half) {
         long keptMillis =
                 Duration.ofHours(broker.config().intValue("fileReservedTime")).toMillis();

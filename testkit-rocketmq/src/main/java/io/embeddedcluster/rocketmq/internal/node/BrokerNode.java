@@ -75,6 +75,7 @@ public final class BrokerNode implements NodeProgram {
         broker.recover();
         Retention retention = new Retention(broker);
         retention.start();
+        // Reference rocketmq#mqadmin: retention | `deleteExpiredCommitLog`
         handlers.answer(RequestCode.DELETE_EXPIRED_COMMITLOG, request -> {
             retention.deleteExpired();
             return Frame.success();

@@ -16,6 +16,8 @@ import java.time.Duration;
  */
 final class Feed implements PeerLink.Listener {
 
+    // Reference rocketmq#shorter-timers: a slave copies topics, groups and offsets. No setting changes this timer |
+    // about every 12 s | every second
     /** A slave of RocketMQ copies topics, groups and consumer offsets about every 12 s, and no setting changes that. */
     private static final Duration METADATA_INTERVAL = Duration.ofSeconds(1);
 
@@ -114,6 +116,8 @@ final class Feed implements PeerLink.Listener {
         }
     }
 
+    // Reference rocketmq#faults-by-name: After a failover, the new master can lack a topic that was created less than a
+    // second before.
     private void sendMetadata() {
         if (link.isOpen()) {
             int index = 0;

@@ -64,6 +64,9 @@ public final class Replica implements Replication {
         }
     }
 
+    // Reference rocketmq#effects-of-the-settings: `enableControllerMode=false` | There is no failover: the first broker
+    // of a group is always the master, and the group accepts no sends while this broker is down. The master waits for a
+    // slave before it confirms a send only with `brokerRole=SYNC_MASTER` and `inSyncReplicas=2`
     private void takeFixedRole() {
         NodeName first = broker.setup().layout().brokersOf(broker.group()).get(0);
         if (first.equals(host.name())) {
@@ -217,6 +220,8 @@ public final class Replica implements Replication {
         }
     }
 
+    // Reference rocketmq#messages-and-transactions: consumers can read a message | a moment after it is stored | at
+    // once, if the slaves in sync have it
     @Override
     public long readableOffset() {
         return hasFixedRole ? log.endOffset() : log.confirmOffset();

@@ -57,6 +57,8 @@ final class Slave implements PeerLink.Listener {
         }
     }
 
+    // Reference rocketmq#brokers-and-routes: without a controller, a master restarts with a shorter log than its slaves
+    // | its slaves keep their longer logs | its slaves cut their logs back
     /** The cut must be durable before the new epochs are, or a power loss could bring back old records under a new epoch. */
     private void align(Epochs ofMaster, long masterEndOffset) {
         long commonEnd = Math.min(log.epochs().commonEnd(ofMaster), masterEndOffset);
