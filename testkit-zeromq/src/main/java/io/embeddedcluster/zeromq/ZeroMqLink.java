@@ -14,6 +14,14 @@ import io.embeddedcluster.zeromq.internal.engine.ZeroMqEngine;
  *
  * <p>The link sees only the messages that reach it. It cannot see a message that a socket drops, for example at its high-water mark.
  *
+ * <p>The link reads ZMTP 3.0 and 3.1, and works with any version of JeroMQ.
+ *
+ * <p>To check that your application has processed each message once, pass the name of the link to a check of effects, as in
+ * {@code happenedOnceFor("orders")}. The check expects one piece of work for each message that has entered this link, even if
+ * the link has then lost the message. If messages travel in both directions, name one direction: {@code orders/to-binder} or
+ * {@code orders/from-binder}. To say which frame identifies the work, give {@code namedBy} one of the fields {@code frame1},
+ * {@code frame2} and so on.
+ *
  * <p>Threading: any thread but an event loop, several at a time.
  */
 public final class ZeroMqLink extends ForwardingCluster implements RunningCluster {
@@ -40,7 +48,16 @@ public final class ZeroMqLink extends ForwardingCluster implements RunningCluste
         return engine.plan().name();
     }
 
-    /** {@return the endpoint for the sockets that connect, as {@code tcp://127.0.0.1:40112}} The link refuses connections until a socket has bound {@link #boundEndpoint()}. */
+    /**
+     * {@return the endpoint for the sockets that connect, as {@code tcp://127.0.0.1:40112}}
+     *
+     * <p>On Linux, the link refuses connections until a socket has bound {@link #boundEndpoint()}, as the port itself would. The
+     * link notices the bind within 50 ms, and at each call of this method.
+     *
+     * <p>On Windows and macOS, the link cannot see whether your socket has bound. Nor can it see a socket on another machine, or on
+     * a port below 1024. The link then accepts and closes the connections that come before the bind. A JeroMQ socket with
+     * {@code setImmediate(false)} loses messages on such a connection. So bind before you connect.
+     */
     public String endpoint() {
         engine.catchUp();
         return engine.endpoint();
@@ -56,7 +73,23 @@ public final class ZeroMqLink extends ForwardingCluster implements RunningCluste
         return faults;
     }
 
-    /** {@return one line that counts and names the messages that the link has lost, doubled or reordered} */
+    /**
+     * {@return one line that counts and names the messages that the link has lost, doubled or reordered}
+     *
+     * <p>The line names the first ten messages of each kind. The {@link #history()} has each such message, with the fault that hit
+     * it. The words of the line have these meanings:
+     *
+     * <ul>
+     *   <li>{@code passed}: the link has forwarded the message. It cannot know whether the application has read it.
+     *   <li>{@code lost}: a fault dropped or cut the message, or its connection ended while it waited in the link.
+     *   <li>{@code an unknown number lost}: the link has accepted a connection while no socket was bound behind it, so the sender
+     *       may have sent messages into nothing. This happens if the link
+     *       {@linkplain #endpoint() cannot know whether your socket is bound}, or if your socket has closed while it had no
+     *       connection.
+     *   <li>{@code more may be lost}: a connection has ended or has had a fault. The link cannot count what was on the wire or in
+     *       the buffers of the sockets.
+     * </ul>
+     */
     public String summary() {
         engine.requireOpen();
         return engine.summary();

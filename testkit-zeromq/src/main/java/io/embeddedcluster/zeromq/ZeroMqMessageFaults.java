@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Injects faults into whole messages, with all their frames. Commands, heartbeats and subscriptions are left alone. If several faults are in force, the
- * oldest fault that fires takes the message, and the later faults do not count this message.
+ * Injects faults into whole messages, with all their frames. Handshakes, commands, heartbeats and subscriptions are left alone. If several faults are in force, the
+ * oldest fault that fires takes the message, and the later faults do not count this message. If a PUB socket sends to three subscribers,
+ * a fault sees three messages.
  *
- * <p>The link cannot see the messages of a connection that is encrypted, does not speak ZMTP 3, or has had a message of more than 64 MiB. Each fault then throws an {@link UnsupportedOperationException}: at once if such a connection is open, and if it comes later, when the fault or the link is closed.
+ * <p>The link cannot see the messages of a connection that is encrypted with CURVE or GSSAPI, does not speak ZMTP 3, or has had a message of more than 64 MiB. Each fault then throws an {@link UnsupportedOperationException}: at once if such a connection is open, and if it comes later, when the fault or the link is closed.
+ * The link passes the bytes of such a connection on, and the faults of connections still work.
  *
  * <p>Immutable. Threading: any thread but an event loop.
  */

@@ -29,9 +29,21 @@ import java.util.random.RandomGenerator;
 /** The faults of a link. TCP never drops or doubles a message in a connection that goes on, so no fault does. */
 record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List<ClusterNode>> nodes) {
 
+    // Reference zeromq#faults-by-name: `HANDSHAKE` | `slow-handshake` | new connections need 3 s to open | It waits
+    // until the subscription has arrived before it publishes, and does not just sleep for a fixed time
     static final String SLOW_HANDSHAKE = "slow-handshake";
+    // Reference zeromq#faults-by-name: a message | `stall-reader` | the receiver reads nothing for 3 s | It sets
+    // `XPUB_NODROP` or `ROUTER_MANDATORY`, so that its socket drops no message silently. Or its receiver notices
+    // missing messages
     static final String STALL_READER = "stall-reader";
+    // Reference zeromq#faults-by-name: a message | `silence` | the open connections pass no more data, and neither
+    // socket is notified. After 1 s, a socket that sends gets a reset. A socket that only waits notices nothing | It
+    // sends heartbeats
     static final String SILENCE = "silence";
+    // Reference zeromq#faults-by-name: a message | `reset-connecting-end`, `reset-binding-end` | the connection dies,
+    // but only one socket notices this at once: either the socket that has connected, or the socket that binds. For the
+    // other socket, the connection just falls silent | It sets `ROUTER_HANDOVER` against the first fault, and sends
+    // heartbeats against the second
     static final String RESET_CONNECTOR = "reset-connecting-end";
     static final String RESET_BINDER = "reset-binding-end";
 
@@ -44,6 +56,9 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
     /** After this time, an end that sends gets a reset. An end that only waits never learns that its connection has gone. */
     private static final Duration SILENT = Duration.ofSeconds(1);
 
+    // Reference zeromq#faults-by-name: a message | `outage`, `long-outage` | the connections are reset, and the message
+    // is lost. The link refuses new connections for 5 s, or for 150 s with `long-outage` | It waits for an answer with
+    // a timeout, and sends again
     private static final Duration OUTAGE = Duration.ofSeconds(5);
 
     private static final Predicate<String> HANDSHAKE = FaultType.anyOf(LinkNode.HANDSHAKE);
@@ -55,6 +70,11 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
         return message -> message.named("sender").stream().anyMatch(types::contains);
     }
 
+    // Reference zeromq#faults-by-name: Explorations and chaos tests never drop or duplicate single messages, because
+    // TCP does not do this on an open connection.
+    // Reference zeromq#faults-by-name: With JeroMQ 0.6.0, set the heartbeat time-out below the heartbeat interval.
+    // Otherwise the time-out may never fire, and the socket stays on a dead connection for ever. This also happens
+    // without the testkit.
     List<FaultType> all() {
         String reset = "{node} reset the connection";
         String open = "an open connection";
@@ -64,7 +84,12 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
                         .does(this::keepNewConnectionsWaiting),
                 slow(FaultType.before(STALL_READER, 2, stalled, ANY_MESSAGE)).onlyAt(isFrom(DROPPING_TYPES)),
                 slow(FaultType.before(STALL_READER, 6, stalled, ANY_MESSAGE)),
+                // Reference zeromq#faults-by-name: a message | `lose-request`, `lose-message` | the connection is
+                // reset, and the message is lost. `lose-request` hits a `SEND`, and `lose-message` hits a `MESSAGE` |
+                // It waits for an answer with a timeout, and sends again
                 lost(FaultType.before("lose-request", 2, reset, SEND)),
+                // Reference zeromq#faults-by-name: a `SEND` of a REQ or DEALER socket | `lose-answer` | the message
+                // arrives, and the connection is then reset | It tolerates a second copy of a request
                 lost(FaultType.after("lose-answer", 2, reset, SEND)).onlyAt(isFrom(Set.of("REQ", "DEALER"))),
                 lost(FaultType.before("lose-message", 2, reset, MESSAGE)),
                 lasting(

@@ -18,8 +18,17 @@ record ZeroMqCommands(ZeroMqLink link) {
 
     CommandTable table() {
         CommandTable commands = new CommandTable("command");
+        // Reference zeromq#commands-of-the-stand-alone-program: `summary` | counts the messages that have passed the
+        // link
+        // Reference zeromq#commands-of-the-stand-alone-program: `check-strictly` | fails for a lost, doubled or
+        // reordered message. This command needs the option `--history`. The program refuses the command `check`,
+        // because ZeroMQ promises no delivery that it could check
         commands.ask("summary", 0, words -> link.summary());
+        // Reference zeromq#commands-of-the-stand-alone-program: `drop-message feed->client topic=gold once` | drops one
+        // message with the topic `gold`
         add(commands, "drop-message", ZeroMqMessageFaults::drop);
+        // Reference zeromq#commands-of-the-stand-alone-program: `duplicate-message`, `cut-message`, `delay-message` |
+        // select their messages in the same way, and double, cut or delay them
         add(commands, "duplicate-message", ZeroMqMessageFaults::duplicate);
         add(commands, "cut-message", ZeroMqMessageFaults::cut);
         commands.askWithMore(
@@ -40,6 +49,8 @@ record ZeroMqCommands(ZeroMqLink link) {
         return CHOICES.apply(words.subList(firstChoiceIndex, words.size()), over(words.get(0)));
     }
 
+    // Reference zeromq#commands-of-the-stand-alone-program: The arrow in a command gives the direction of the messages.
+    // The name of the link stands for the socket that binds, and `client` stands for the sockets that connect.
     /** The sockets that connect are the clients, and the name of the link stands for the socket that binds. */
     private ZeroMqMessageFaults over(String arrow) {
         ZeroMqMessageFaults both = link.faults().message();

@@ -28,6 +28,8 @@ final class Connection {
         toBinder = new Direction(this, true);
         fromBinder = new Direction(this, false);
         connecting.reading(false);
+        // Reference zeromq#differences-from-a-direct-connection: The socket that binds sees the link as its peer, so a
+        // filter by address sees only the link.
         binding = node.host.network().connect(node.binderAddress, node.binderPort, fromBinder);
     }
 
@@ -62,6 +64,8 @@ final class Connection {
         }
     }
 
+    // Reference zeromq#faults-by-name: If the link cannot see the messages of a connection, as with CURVE or after [a
+    // very large message](limits.md#zeromq), a fault by name can hit this connection only at its `HANDSHAKE`.
     /** The other direction is not read either: a socket speaks an older protocol if its peer does. */
     void onUnreadable(String reason) {
         toBinder.stopReadingFrames();

@@ -138,6 +138,8 @@ final class ZmtpReader {
         return frame.slice(headerBytes(frame), frame.limit() - headerBytes(frame));
     }
 
+    // Reference zeromq#differences-from-a-direct-connection: The link passes a message on when its last frame has
+    // arrived. It passes malformed frames on unchanged.
     private void endFrame(ByteBuffer whole) {
         if ((whole.get(0) & COMMAND) != 0) {
             parts.onCommand(whole, body(whole));
