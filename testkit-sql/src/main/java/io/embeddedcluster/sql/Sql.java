@@ -21,6 +21,9 @@ public final class Sql {
     /**
      * Puts a link in front of a running database. The link takes part in the schedules and explorations of the world, and ends with the world.
      *
+     * <p>If a test has an annotation of the testkit but does not use Spring, its world gets no link by itself, not even for a
+     * container. Call this method before the application starts.
+     *
      * @param name a word for the journal, such as {@code db}
      * @param jdbcUrl of the server, as in {@code jdbc:postgresql://127.0.0.1:5432/shop} or {@code jdbc:h2:mem:shop}
      * @param user only for the testkit's own queries, like the password; the application logs in by itself

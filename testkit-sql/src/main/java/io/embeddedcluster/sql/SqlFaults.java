@@ -52,7 +52,29 @@ public final class SqlFaults {
                 new RequestInjector.Plain(choice), areCommits, engine.url().dialect());
     }
 
-    /** Makes the open connections read-only from their next transaction on, as after a failover. They stay so, and new connections can write. */
+    /**
+     * Makes the open connections read-only from their next transaction on, as after a failover. They stay so, and new connections can write.
+     *
+     * <p>HikariCP does not replace a read-only connection until its {@code maxLifetime} is over.
+     *
+     * <p>If a client asks an old connection for the role of the server, it gets these answers:
+     *
+     * <ul>
+     *   <li>PostgreSQL answers as a standby: {@code pg_is_in_recovery()} is true, and {@code transaction_read_only} and
+     *       {@code in_hot_standby} are {@code on}.
+     *   <li>MySQL and MariaDB answer 1 or {@code ON} for {@code read_only}. The same holds for {@code super_read_only} and
+     *       {@code innodb_read_only}, so that a check for Aurora works too.
+     * </ul>
+     *
+     * <p>The imitation has these gaps:
+     *
+     * <ul>
+     *   <li>If the client asks through a view or a function, the server still answers as a primary.
+     *   <li>A procedure of PostgreSQL or MySQL can still write on an old connection, after the procedure has run its own
+     *       {@code COMMIT}.
+     *   <li>With MariaDB, a statement inside of an executable comment (<code>&#47;*! … *&#47;</code>) can still write.
+     * </ul>
+     */
     public void failOver() {
         engine.failOver(() -> false);
     }

@@ -37,7 +37,7 @@ public final class SqlLink {
     }
 
     /**
-     * Returns the rows of a query as effects. This needs the JDBC driver of the database.
+     * Returns the rows of a query as effects. This needs the JDBC driver of the database. The result includes the rows of earlier tests.
      *
      * @param query with one column, which names the piece of work
      * @throws IllegalArgumentException if the text is not one SELECT from a table

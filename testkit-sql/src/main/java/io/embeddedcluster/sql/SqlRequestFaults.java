@@ -12,7 +12,17 @@ import io.embeddedcluster.sql.internal.wire.SqlError;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Injects faults into statements or commits. Immutable. Threading: any thread but an event loop. */
+/**
+ * Injects faults into statements or commits.
+ *
+ * <p>You can inject any fault of a request, except {@link #deliverTwice()} and the faults that crash the server.
+ *
+ * <p>The link does not only fake an error such as {@link #deadlock()}. It sends its own statements over the client's
+ * connection, so that the transaction really is in the state that the error describes. These statements have no effect after
+ * the transaction, even behind PgBouncer or if the JVM dies.
+ *
+ * <p>Immutable. Threading: any thread but an event loop.
+ */
 public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFaults>
         implements RequestFaults<SqlRequestFaults> {
 
@@ -60,7 +70,10 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
     /**
      * Gives up the transaction as the victim of a deadlock. Only a statement that takes a lock counts.
      *
-     * @throws IllegalArgumentException for commits
+     * <p>After the error, PostgreSQL refuses each further statement until the rollback. With MySQL, the next statement begins a new
+     * transaction.
+     *
+     * @throws IllegalArgumentException for commits, and for H2
      */
     public Fault deadlock() {
         require(!areCommits, "a deadlock at a COMMIT (expected: a statement that takes a lock)");
@@ -70,7 +83,10 @@ public final class SqlRequestFaults extends ForwardingRequestFaults<SqlRequestFa
     /**
      * Gives up the transaction with SQLSTATE 40001. Only a request whose isolation level has this error counts.
      *
-     * @throws IllegalArgumentException for MySQL and MariaDB
+     * <p>With {@code REPEATABLE READ}, the fault can hit only a statement that locks rows. With {@code SERIALIZABLE}, it can also
+     * hit each write and each COMMIT. A rollback to a savepoint does not help: such statements on the same table then fail again.
+     *
+     * @throws IllegalArgumentException for MySQL, MariaDB and H2
      */
     public Fault serializationFailure() {
         require(dialect != Dialect.MYSQL, "a serialization failure with MySQL or MariaDB (expected: deadlock())");

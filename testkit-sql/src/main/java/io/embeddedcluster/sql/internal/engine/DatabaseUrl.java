@@ -94,6 +94,8 @@ public final class DatabaseUrl {
         return new SqlNode.Server(resolved.getAddress().getHostAddress(), resolved.getPort(), dialect(), demandsTls());
     }
 
+    // Reference databases#tls: The testkit's proxy offers no TLS, so drivers send plain text. If you need TLS, say so
+    // in the URL for `Sql.link`, as with `sslmode=require`.
     private boolean demandsTls() {
         return TLS.matcher(rest).find();
     }
@@ -103,6 +105,9 @@ public final class DatabaseUrl {
         return at(address);
     }
 
+    // Reference databases#tls: Without TLS, a first login to MySQL needs `allowPublicKeyRetrieval=true`, and MariaDB's
+    // driver 4 needs `sslMode=disable`. The link's `jdbcUrl()` has both options. Add them yourself if your test makes
+    // its own URL, as for a container.
     /**
      * {@return the URL with another address} Without TLS, the Java drivers need the public key of MySQL for a first login.
      * From its release 4 on, the driver of MariaDB also needs the permission to send plain text.

@@ -58,6 +58,8 @@ public final class SqlEngine extends LiveEngine {
         this.isAutomatic = isAutomatic;
         reader = new OwnConnection(database.login(), connection -> {});
         Set<Object> expecting = ConcurrentHashMap.newKeySet();
+        // Reference databases#in-an-exploration: While a statement waits for a lock, an exploration cannot [skip idle
+        // time](exploration.md#slower-modes). So a run with a fault that lasts minutes can end without a result.
         endOfFollowing = SkippedTime.followAnswers(
                 server.port(), server.dialect() != Dialect.POSTGRESQL, () -> !expecting.isEmpty());
         recording = new PlainRecording(journal()::tick);
@@ -72,6 +74,9 @@ public final class SqlEngine extends LiveEngine {
         live.markUp();
     }
 
+    // Reference databases#differences-from-a-direct-connection: If the real database is down, the proxy accepts a
+    // connection and then closes it. If the database is on the same Linux machine, only the first connection ends this
+    // way. The proxy then refuses connections until 50 ms after the database is back.
     /** The watch looks only after a failure, because a rule of the firewall can lead to the database of a container without any socket. */
     private void onUnreachable() {
         watch.onConnectionEnded();
@@ -106,11 +111,16 @@ public final class SqlEngine extends LiveEngine {
         return database;
     }
 
+    // Reference databases#in-an-exploration: If the testkit has [added the proxy by
+    // itself](../databases.md#where-the-link-comes-from), the exploration leaves the setup of your test alone: the
+    // writes of the test class before the first message to a broker.
     @Override
     public boolean isAutomatic() {
         return isAutomatic;
     }
 
+    // Reference databases#differences-from-a-direct-connection: The testkit cannot undo a commit or a write to MyISAM,
+    // so it cannot imitate a replica that loses writes.
     /** Makes the present connections read-only, until a condition that never blocks is true. */
     public void failOver(BooleanSupplier isOver) {
         requireOpen();
@@ -142,6 +152,8 @@ public final class SqlEngine extends LiveEngine {
         return slot.ask("count its writers", SqlNode::hasSeveralWriters).orElse(false);
     }
 
+    // Reference databases#tls: The proxy cannot read a connection with TLS, compression or replication. It passes the
+    // bytes on, but no fault can hit a single statement. The summary of an exploration says so.
     /** {@return why the link could not read some connections; empty if it has read all} */
     Optional<String> unreadReason() {
         return slot.ask("list what it has not read", SqlNode::unreadFeatures)

@@ -34,6 +34,8 @@ final class SqlHistory extends EngineHistory {
         return withCauses(rolledBack, Set.of());
     }
 
+    // Reference databases#histories-and-bug-reports: The history has the finding `rolled-back-commit` if a COMMIT got
+    // no error, although the server had already aborted the transaction.
     private static Finding rolledBack(Operation commit) {
         String story = "the COMMIT " + commit.subject() + " of " + commit.client() + " got no error, but "
                 + commit.node() + " had given up the transaction after an earlier error";

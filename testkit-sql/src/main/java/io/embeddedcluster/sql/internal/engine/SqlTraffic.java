@@ -26,6 +26,8 @@ final class SqlTraffic extends SystemTraffic {
         this.hasLogins = hasLogins;
     }
 
+    // Reference databases#in-an-exploration: An exploration tries to disturb only your application, and not the test.
+    // So it injects no fault into a SELECT that only your test class runs.
     @Override
     public RequestRole role(String api) {
         return WRITES.contains(api)

@@ -92,12 +92,15 @@ public final class Exchange {
                 && protocol.bytesBeforeCommit(request.bytes()) > 0;
     }
 
+    /** The link asks for hidden writes after each statement, until the transaction has its first write. */
     private void serve(Runnable then) {
         Optional<SqlStatement> conflict = connection.transaction.repeatedConflict(request);
         if (conflict.isPresent()) {
             fail(conflict.get(), SqlError.SERIALIZATION_FAILURE, then);
             return;
         }
+        // Reference databases#hidden-writes: To recognize hidden writes, the proxy sends extra queries to the database
+        // while a fault is active or a [history](../checks.md#histories) is recorded.
         boolean asksForWrites = (hasRules() || node.history.isOn()) && !connection.transaction.hasWrites();
         protocol.serve(request, new Protocol.Manner(connection.isDemoted(), asksForWrites), connection, then);
     }
@@ -172,6 +175,9 @@ public final class Exchange {
                                 : hasActed ? atEdge : atEdge.inVain());
     }
 
+    // Reference databases#histories-and-bug-reports: The [history](../checks.md#histories) records each statement [that
+    // a fault can hit](#moments), with its number of rows or its SQLSTATE. It records no values, passwords or texts of
+    // errors.
     private List<Operation> operation(SqlMoment moment, String detail, Outcome outcome) {
         return List.of(new Operation(
                 connection.peer(),

@@ -64,6 +64,9 @@ final class OpenWrites {
         return Stream.concat(plain.values().stream(), hidden.values().stream()).toList();
     }
 
+    // Reference databases#moments: a commit | `COMMIT after INSERT into orders, outbox`. If the commit has failed, its
+    // name ends with `with an error` or `as a rollback`
+    // Reference databases#moments: a commit after only [hidden writes](#hidden-writes) | `COMMIT after SELECT drain()`
     /** A function such as {@code nextval} runs only in some transactions too. */
     RequestSubject subjectOfCommit() {
         Collection<SqlStatement> named = (plain.isEmpty() ? hidden : plain).values();

@@ -232,6 +232,8 @@ final class SqlConnection implements Protocol.Server {
         return message != null || mode != Mode.READS;
     }
 
+    // Reference databases#differences-from-a-direct-connection: The proxy passes one request at a time to the server,
+    // so pipelined requests are slower.
     private boolean readClient() {
         if (ofClient.sizeBytes() > MOST_REQUEST_BYTES) {
             refuse("a request", MOST_REQUEST_BYTES);
@@ -269,6 +271,8 @@ final class SqlConnection implements Protocol.Server {
         node.host.timers().schedule(LINGER, () -> advanceAfter(() -> close(error)));
     }
 
+    // Reference databases#differences-from-a-direct-connection: The proxy closes a connection that has a malformed
+    // message, or that exceeds [a limit](limits.md#sql-links).
     private <T> @Nullable T read(Function<WaitingBytes, @Nullable T> reader, WaitingBytes bytes) {
         try {
             return bytes.sizeBytes() == 0 ? null : reader.apply(bytes);

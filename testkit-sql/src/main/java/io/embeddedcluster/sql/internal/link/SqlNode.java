@@ -59,6 +59,11 @@ public final class SqlNode implements NodeProgram {
         host.network().listen(client -> new SqlConnection(this, client).open());
     }
 
+    // Reference databases#faults-by-name: `read-only` | `failOver()` | imitates a failover after which the open
+    // connections lead to a read-only server. From their next transaction on, their writes get the error 25006
+    // (PostgreSQL) or 1290 (MySQL). New connections can write. If you call `inject("read-only")` and later close the
+    // returned `Fault`, the old connections can write again from their next transaction on. After `failOver()`, they
+    // stay read-only
     /**
      * Makes the present connections read-only, and returns how often this has happened.
      *

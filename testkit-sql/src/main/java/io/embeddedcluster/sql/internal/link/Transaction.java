@@ -70,9 +70,12 @@ final class Transaction {
     SqlMoment momentOf(Request request) {
         OpenWrites open = request.statements().stream().anyMatch(this::beginsAgain) ? new OpenWrites() : writes.copy();
         boolean commitsAtOnce = session.commitsAtOnce();
+        // Reference databases#moments: several statements in one request | the name of the first COMMIT. Without a
+        // COMMIT, the name of the first write, or else of the first read
         SqlStatement main = null;
         for (SqlStatement statement : request.statements()) {
             Verb verb = statement.verb();
+            // Reference databases#moments: a login | `LOGIN to db`
             if (verb == Verb.LOGIN) {
                 return new SqlMoment(
                         statement, RequestSubject.phrase("to " + link, Phrase.about(link)), List.of(), 1, false);
@@ -89,6 +92,9 @@ final class Transaction {
             }
             open.add(statement, true, runsOnlyCode(statement));
         }
+        // Reference databases#moments: health checks, settings, `LISTEN`, `NOTIFY`, queries of the catalog, changes of
+        // the schema, `EXECUTE`, two-phase and implicit commits | They have no name, so `world.faults().at(…)` and
+        // explorations cannot aim a fault at them
         return main == null
                 ? null
                 : new SqlMoment(

@@ -32,6 +32,8 @@ final class CallChannel {
             long unusedRowCount = CallProtocol.readNumber(answers);
             return call.result();
         } catch (IOException e) {
+            // Reference databases#h2-in-memory: H2 in memory has no socket for a proxy, so the testkit puts its own
+            // JDBC driver in front of H2. A lost connection gives SQLSTATE 08006.
             throw lost("08006", e);
         }
     }

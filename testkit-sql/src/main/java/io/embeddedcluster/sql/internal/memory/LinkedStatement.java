@@ -57,11 +57,15 @@ final class LinkedStatement extends Wrapper<Statement> {
                 : connection.send(sql, opener -> pass(method, arguments), this::reportedCount);
     }
 
+    // Reference databases#hidden-writes: H2 | if it calls a routine, or if it returns no rows and its transaction has
+    // changes afterwards | never
     private long reportedCount(@Nullable Object result) throws SQLException {
         long count = rowCount(result);
         return count == 0 && connection.hasWritten() ? CallProtocol.WRITTEN_WITHOUT_ROWS : count;
     }
 
+    // Reference databases#h2-in-memory: For a query, the [history](../checks.md#histories) records only whether it has
+    // returned rows, and not how many.
     private long rowCount(@Nullable Object result) throws SQLException {
         return switch (result) {
             case ResultSet rows -> rows.isBeforeFirst() ? Session.SOME_ROWS : 0;

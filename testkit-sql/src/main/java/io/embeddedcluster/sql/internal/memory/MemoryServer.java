@@ -52,6 +52,8 @@ public final class MemoryServer implements AutoCloseable {
         Bridge.keptContext().filter(any -> isNew).ifPresent(kept -> kept.add(() -> SavedRows.save(keeper)));
     }
 
+    // Reference databases#h2-in-memory: The database must be in memory, and must have a name. The testkit injects no
+    // faults into H2 in a file.
     /** {@return whether a URL names a database of H2 in memory} */
     public static boolean accepts(String url) {
         return NAMED.matcher(url).matches();
@@ -75,6 +77,8 @@ public final class MemoryServer implements AutoCloseable {
         return LinkedDriver.register(listener.getLocalPort());
     }
 
+    // Reference databases#data-between-runs: H2 in memory | each run has a new database, unless your code has opened
+    // the database before the testkit did
     /** {@return whether this server has created the database} */
     public boolean isNew() {
         return isNew;
@@ -98,6 +102,7 @@ public final class MemoryServer implements AutoCloseable {
         }
     }
 
+    // Reference databases#h2-in-memory: Triggers in Java run on another thread than the caller of the statement.
     private void serve(Socket socket) {
         List<Connection> own = new ArrayList<>();
         PendingCall.Opener opener = login -> {

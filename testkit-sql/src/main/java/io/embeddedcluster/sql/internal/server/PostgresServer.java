@@ -56,6 +56,8 @@ public final class PostgresServer implements AutoCloseable {
     private PostgresServer(PostgresPrograms programs, Setup setup) throws IOException {
         this.programs = programs;
         data = programs.newFolder();
+        // Reference databases#postgresql-without-docker: The server and its data end with the JVM, also after `kill -9`
+        // of the JVM or of its process group. A small helper process of the testkit watches the JVM, and cleans up.
         stopAtEnd = Janitor.runAtEnd(programs.stopCommand(data));
         template = template(programs, setup);
         port = PortReservation.forProcess("PostgreSQL", 0);
@@ -82,6 +84,10 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
+    // Reference databases#postgresql-without-docker: The server sorts texts as the Docker image would: by bytes for an
+    // Alpine image, and otherwise by the locale `en_US.UTF-8`. If your machine lacks this locale, PostgreSQL 15 and
+    // newer get the same order from ICU. Older releases then sort by bytes, and the first line that the container
+    // prints says so.
     private static synchronized Template template(PostgresPrograms programs, Setup setup) throws IOException {
         Map<Setup, Template> templates = TEMPLATES.computeIfAbsent(programs, first -> new HashMap<>());
         List<List<String>> wanted = new ArrayList<>(List.of(OF_IMAGE));
@@ -125,6 +131,8 @@ public final class PostgresServer implements AutoCloseable {
         return new Template(data, locale);
     }
 
+    // Reference databases#ways-that-stay-open: The network: for `dblink`, `postgres_fdw` and a subscription,
+    // `localhost:5432` is your machine's own server.
     private void launch(List<String> settings) throws IOException {
         Path log = data.resolve("server.log");
         try (Stream<Path> files = Files.walk(template.data())) {

@@ -105,6 +105,9 @@ public final class ContainerDatabase implements LastingDatabases.Store, AutoClos
         return node().address();
     }
 
+    // Reference databases#data-between-runs: a container that lives longer than one run | the testkit [undoes the
+    // changes of each run](#how-the-testkit-undoes-a-run). If the runs are spread over several JVMs
+    // ([workers](exploration.md#slower-modes)), each JVM has its own container
     @Override
     public Runnable save() {
         return saveWith(snapshots::save);
@@ -115,6 +118,14 @@ public final class ContainerDatabase implements LastingDatabases.Store, AutoClos
         return saveWith(snapshots::saveAgain);
     }
 
+    // Reference databases#data-between-runs: If an exploration runs in the JVM of the test, without workers, its runs
+    // begin with the data that earlier tests have left. If the tests of this JVM run in parallel, the testkit restores
+    // nothing.
+    // Reference databases#how-the-testkit-undoes-a-run: The testkit first saves the data, using your driver. It does so
+    // after init scripts and static initializers, and before Spring's beans and `@BeforeEach`. The saved rows stay in
+    // the server.
+    // Reference databases#how-the-testkit-undoes-a-run: After a run, the testkit ends open and prepared transactions,
+    // and drops new databases, users and replication slots. Idle connections stay open.
     /** The connection for {@code Rows} would hinder a copy of the database. It opens again by itself. */
     private Runnable saveWith(Supplier<Runnable> snapshot) {
         engine.reader().close();

@@ -10,6 +10,8 @@ import java.util.UUID;
 
 /** Copies the databases of one PostgreSQL server, and puts the copies in their place. It ends no connection. Threading: one thread at a time. */
 final class DatabaseCopies {
+    // Reference databases#how-the-testkit-undoes-a-run: With PostgreSQL, the testkit saves the data in a database
+    // `embeddedcluster_copy_…`, which your test must not drop.
     static final String PREFIX = "embeddedcluster_copy_";
 
     /** The connections with this name do not count as a use. Their owner must close them before a copy. */

@@ -53,6 +53,8 @@ public final class Databases {
         }
     }
 
+    // Reference databases#data-between-runs: a database of `Sql.postgres`, or a container that stops with its test
+    // class | each run has a new database
     /**
      * Creates a database on the one server of this JVM.
      *

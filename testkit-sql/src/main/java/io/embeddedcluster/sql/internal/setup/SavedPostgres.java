@@ -52,6 +52,9 @@ final class SavedPostgres implements SavedServer {
             union all select current_database(), format('drop database %%I', datname), 4 from pg_database where oid >= 16384 and datname !~ '^%2$s'
             order by 3""".formatted(DROP_SLOT, DatabaseCopies.PREFIX);
 
+    // Reference databases#how-the-testkit-undoes-a-run: The testkit cannot rewind a logical replication slot that
+    // existed before the run. It empties the slot for the next run, but only if no client was reading the slot before
+    // the run. The summary always names such a slot.
     /** A slot cannot go back, and would show the next run all changes of the last run. So an unused slot is dropped, and created again. */
     private static final String SLOTS = """
             select database, %s, format('select pg_create_logical_replication_slot(%%L, %%L)', slot_name, plugin), slot_name, active::text
@@ -174,6 +177,10 @@ final class SavedPostgres implements SavedServer {
         return in(HOME).list(DATABASES).contains(database);
     }
 
+    // Reference databases#how-the-testkit-undoes-a-run: PostgreSQL | everything, from a copy of the database
+    // Reference databases#how-the-testkit-undoes-a-run: PostgreSQL, if a connection stays open (as in a static pool),
+    // or if the database has the name `postgres` | only rows, sequences and large objects. New objects are dropped, and
+    // changed materialized views are refreshed. Dropped and altered objects stay as they are
     private Restore saveDatabase(String name, String key) throws SQLException {
         Optional<String> copy = leaveIfFree(name) ? copies.copy(in(HOME), name) : Optional.empty();
         if (copy.isPresent()) {

@@ -31,6 +31,9 @@ public final class Snapshots implements LastingDatabases.Store, AutoCloseable {
         return snapshot(true);
     }
 
+    // Reference databases#how-the-testkit-undoes-a-run: The summary of the exploration names each object that the
+    // testkit could not restore, such as an altered user or a setting of the server: `The testkit could not undo all
+    // that a run has changed, so later runs had other data: role shop.`
     private Runnable snapshot(boolean isSecond) {
         try {
             SavedServer.Restore restore = isSecond ? server.saveAgain() : server.save();

@@ -50,6 +50,12 @@ public final class FileGuard {
         return message.contains(REASON);
     }
 
+    // Reference databases#refused-statements: The testkit refuses these statements if they come through its proxy, in a
+    // script and in `psql`. It also looks inside of `DO`, of functions, and of the strings of an `EXECUTE`.
+    // Reference databases#refused-statements: The whole request fails, even if the server would never reach the
+    // statement.
+    // Reference databases#refused-statements: You can still create a PL/pgSQL function with such a statement, so that
+    // your migrations pass. But each call of this function fails.
     /**
      * Returns the text that the server may get instead of a text of the client; an equal text if it is harmless.
      * A migration can define a function that no test calls, so a function in PL/pgSQL fails only at its call.
@@ -128,6 +134,10 @@ public final class FileGuard {
                 .findFirst();
     }
 
+    // Reference databases#ways-that-stay-open: SQL that a function reads from a table, gets as an argument, or builds
+    // in several steps; and SQL that `dblink` sends.
+    // Reference databases#ways-that-stay-open: Functions in C or in an untrusted language such as `plpython3u`, and
+    // `LOAD`.
     private Optional<Offence> offenceInCode(String code, int level) {
         if (!SUSPECT.matcher(code).find()) {
             return Optional.empty();

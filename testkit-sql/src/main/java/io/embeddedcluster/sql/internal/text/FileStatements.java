@@ -26,6 +26,8 @@ final class FileStatements {
     /** A statement that begins with one of these words can reach a file only through a function. */
     static final Set<String> OF_ROWS = Set.of("INSERT", "UPDATE", "DELETE", "MERGE", "SELECT", "WITH", "VALUES");
 
+    // Reference databases#refused-statements: `lo_export`, `pg_file_write`, `pg_file_rename`, `pg_file_unlink` | unless
+    // the path is a string literal, and lies inside of the server's folder
     /** The functions that change files, with the indexes of their paths among their arguments. */
     private static final Map<String, List<Integer>> WRITERS = Map.of(
             "LO_EXPORT", List.of(1),
@@ -33,11 +35,15 @@ final class FileStatements {
             "PG_FILE_UNLINK", List.of(0),
             "PG_FILE_RENAME", List.of(0, 1, 2));
 
+    // Reference databases#refused-statements: `lo_import`, `pg_read_file`, `pg_read_binary_file`, `pg_ls_dir`,
+    // `pg_stat_file`, `CREATE TABLESPACE` | if the path is a string literal, and lies outside of the server's folder
     private static final Set<String> READERS =
             Set.of("LO_IMPORT", "PG_READ_FILE", "PG_READ_BINARY_FILE", "PG_LS_DIR", "PG_STAT_FILE");
 
     private static final String OUTSIDE = " with a path that can lie outside of the folder of the server";
 
+    // Reference databases#refused-statements: To move data, use `COPY` with `STDIN` or `STDOUT`, as in the driver's
+    // `CopyManager`.
     private static final String DRIVER = "the data through the driver, as in COPY with STDIN or STDOUT";
     private static final String RELATIVE = "a relative path, or " + DRIVER;
 
@@ -60,6 +66,8 @@ final class FileStatements {
         return READERS.contains(key) || WRITERS.containsKey(key);
     }
 
+    // Reference databases#refused-statements: All other rights of a superuser stay, such as extensions and logical
+    // replication.
     /** {@return the part of a statement that leaves the folder of the server; empty if it has no such part} */
     static Optional<Offence> offence(Words statement) {
         // These statements only name a function.
@@ -98,6 +106,8 @@ final class FileStatements {
         };
     }
 
+    // Reference databases#refused-statements: `COPY`, the options of `file_fdw` | if it runs a program, or names a path
+    // outside of the server's folder
     private static Optional<Offence> ofCopy(Words words, int index) {
         int direction = words.find(index + 1, Set.of("TO", "FROM"));
         Word target = words.at(direction + 1);
@@ -111,6 +121,8 @@ final class FileStatements {
         return isOutside(target) ? Optional.of(new Offence("COPY" + OUTSIDE, expected)) : Optional.empty();
     }
 
+    // Reference databases#refused-statements: `ALTER SYSTEM` | if it sets a shell command, or a path outside of the
+    // server's folder
     private static Optional<Offence> ofSetting(Words words, int index) {
         int sign = words.find(index, Set.of("=", "TO"));
         String name = words.part(index, sign).all().stream()
@@ -129,6 +141,7 @@ final class FileStatements {
 
     /** A read harms nothing, so a path that the server computes may pass, such as that of its own log. */
     private static boolean callLeavesFolder(String function, Words words, int firstIndex) {
+        // Reference databases#ways-that-stay-open: A read whose path is a parameter or an expression.
         if (READERS.contains(function)) {
             return words.at(firstIndex).isString() && isOutside(words.at(firstIndex));
         }

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 /** The data folder of a PostgreSQL, from which the server resolves each relative path. */
 public final class ServerFolder {
 
+    // Reference databases#refused-statements: A path counts as inside of the server's folder if it is relative, and has
+    // neither `..` nor a backslash.
     private static final Pattern OUTSIDE = Pattern.compile("^\\s*(/|\\w:)|\\.\\.|\\\\");
     private static final Pattern OF_PROGRAM = Pattern.compile(".*[_.]command");
     private static final Pattern OF_PATHS =

@@ -99,6 +99,9 @@ public record SqlStatement(
         return isCall() || target.isEmpty() ? target : preposition + target;
     }
 
+    // Reference databases#moments: a write or a read | its verb and first table: `INSERT into outbox`, `SELECT from
+    // orders`
+    // Reference databases#moments: a call | `CALL ship()`, `SELECT drain()`, `DO block`
     /** {@return the name of the moment, as in {@code INSERT into orders}} */
     public String words() {
         return (verb + " " + object()).strip();

@@ -81,6 +81,8 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
         return has("FOR") && (has("UPDATE") || has("SHARE"));
     }
 
+    // Reference databases#hidden-writes: A query of a table can call a function, as in `select ship(id) from orders`.
+    // The testkit recognizes the writes of this function only with PostgreSQL, and only in a transaction.
     private boolean runsCode() {
         return functionOfUser().isPresent() && !hasAny(BuiltInFunctions.OF_LAST_STATEMENT, 0);
     }
@@ -107,6 +109,11 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
                 : key(0).equals("LOCK") && has("WRITE");
     }
 
+    // Reference databases#hidden-writes: With PostgreSQL, the testkit misses the writes of `values (put())`, `select 1
+    // where put() = 1`, `explain analyze insert …`, and a view over a function that writes. With auto-commit, it also
+    // misses a function inside of another function or of a `WITH`. So `commit()` does not select their COMMIT.
+    // Reference databases#hidden-writes: With MariaDB, the testkit likewise misses the writes of `set @a = put()`,
+    // `begin not atomic …`, `analyze update …`, `execute immediate …`, and a statement inside of `/*! … */`.
     private SqlStatement from(int index) {
         return switch (key(index)) {
             case "SELECT", "(" -> query();
@@ -134,6 +141,8 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
         };
     }
 
+    // Reference databases#moments: a `WITH` with several writes | the name of the first write. A later write with the
+    // same verb is a moment too. `statement(…)` and `after(…)` can select any of the writes
     private SqlStatement with(int index) {
         List<SqlStatement> writes = IntStream.range(index + 1, tokens.size())
                 .filter(each -> WRITES.contains(key(each))

@@ -126,6 +126,8 @@ public final class CallProtocol implements Protocol {
         throw refusal();
     }
 
+    // Reference databases#h2-in-memory: You cannot inject `deadlock`, `serialization-failure`, `end-session` or
+    // `read-only`, because the state of H2 after such a fault would differ from production.
     /** {@return the exception for a fault that needs a real server} */
     public static IllegalArgumentException refusal() {
         return new IllegalArgumentException(

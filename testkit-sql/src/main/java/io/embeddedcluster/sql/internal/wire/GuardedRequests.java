@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
+// Reference databases#ways-that-stay-open: A connection for replication, the query of `db.rows`, and each connection to
+// a container if you have turned the proxy off with `embeddedcluster.sql.links=false`.
 /** Passes each text of a client through the {@link FileGuard}, before the link reads the request. */
 final class GuardedRequests {
 
