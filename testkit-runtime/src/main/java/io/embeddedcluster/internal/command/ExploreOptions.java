@@ -63,7 +63,7 @@ final class ExploreOptions {
     private List<String> also = new ArrayList<>();
 
     // Reference programs#explorations: your test command must succeed after every fault | Pass `--fail
-    // violation,deadline,unknown`. The program then exits with 1 not only for a bug (`violation` and `deadline`), but
+    // unknown`. The program then exits with 1 not only for a bug (`violation` and `deadline`), but
     // also for a run that it [could not judge](../explore-results.md#not-judged) (`unknown`)
     @Option(
             names = "--fail",

@@ -1,6 +1,7 @@
 package io.embeddedcluster.internal.explore.setting;
 
 import io.embeddedcluster.internal.explore.judge.Result;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,38 +10,46 @@ import java.util.stream.Stream;
 /** The results that fail a build. */
 public record Failures(Set<String> names) {
     private static final String UNEXPLORED = "unexplored";
+    private static final Set<String> BUGS = Set.of("violation", "deadline");
+    private static final Set<String> WEAKER = Set.of("note", "unknown", UNEXPLORED);
 
     /** The results that fail a build if the user chooses none. */
-    public static final Failures DEFAULT = parse("violation,deadline");
+    public static final Failures DEFAULT = new Failures(BUGS);
 
     // Reference settings#what-fails-the-build: `violation,deadline` | all bugs; this is the default. `deadline` means
     // the bugs in which a wait of the test timed out, and `violation` means all other bugs
     // Reference settings#what-fails-the-build: `unexplored` | all bugs, and also each test whose exploration has no run
     // with [a clear result](../explore-results.md#not-judged). This includes a test that makes no request that a fault
     // could hit
-    // Reference settings#what-fails-the-build: `violation,deadline,note,unknown` | all bugs, and also two weaker
-    // [results](../explore-results.md#read-the-summary). `note` means a run in which the test has passed, but the data
-    // differs from the runs without faults. `unknown` means a run that is "not judged": it neither proves nor excludes
-    // a bug
+    // Reference settings#what-fails-the-build: `note` | all bugs, and also each run in which the test has passed, but
+    // [the data differs](../explore-results.md#read-the-summary) from the runs without faults
+    // Reference settings#what-fails-the-build: `unknown` | all bugs, and also each run that is [not
+    // judged](../explore-results.md#not-judged), so it neither proves nor excludes a bug
     // Reference settings#what-fails-the-build: `none` | no bug. The summary only prints the bugs, and the tests that
     // cannot be explored
     /**
-     * Reads a text such as {@code violation,note}, or {@code none}. The word {@code unexplored} alone adds to the default, so that finds still fail.
+     * Reads a text such as {@code violation,note}, or {@code none}. A text that names only weaker results than bugs adds to the default, so that bugs still fail.
      *
      * @throws IllegalArgumentException if it has another word
      */
     public static Failures parse(String text) {
-        Set<String> names = Stream.of(text.split(",", -1)).map(String::strip).collect(Collectors.toSet());
+        Set<String> names =
+                Stream.of(text.split(",", -1)).map(String::strip).collect(Collectors.toCollection(HashSet::new));
         if (!names.equals(Set.of("none"))
-                && !Set.of("violation", "deadline", "note", "unknown", UNEXPLORED)
-                        .containsAll(names)) {
+                && !names.stream().allMatch(name -> BUGS.contains(name) || WEAKER.contains(name))) {
             throw new IllegalArgumentException(
                     "fail: " + text
                             + " (expected: some of violation, deadline, note, unknown and unexplored, with commas between them; or none)");
         }
-        return new Failures(names.equals(Set.of(UNEXPLORED)) ? Set.of("violation", "deadline", UNEXPLORED) : names);
+        if (WEAKER.containsAll(names)) {
+            names.addAll(BUGS);
+        }
+        return new Failures(Set.copyOf(names));
     }
 
+    // Reference settings#what-fails-the-build: You can combine values with commas, as in `note,unknown`. If you name
+    // only
+    // one of `violation` and `deadline`, the bugs of the other kind do not fail the build.
     // Reference settings#what-fails-the-build: The value `violation` includes [flaky
     // tests](exploration.md#a-test-that-fails-without-a-fault).
     /** {@return whether this result fails a build} */
