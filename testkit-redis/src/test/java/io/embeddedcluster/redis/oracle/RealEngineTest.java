@@ -98,6 +98,16 @@ class RealEngineTest {
     }
 
     @Test
+    void lossOfAllDataIsRefusedBeforeItKillsTheServer() {
+        try (RedisCluster redis = real().singleServer().start();
+                World world = World.of(redis)) {
+            assertThatThrownBy(() -> world.faults().at("SET of key cart").inject("lose-data"))
+                    .hasMessageStartingWith(
+                            "fault: lose-data (expected: one that these servers and their engines have");
+        }
+    }
+
+    @Test
     void slotMovesAndMasterHandsOver() {
         try (RedisCluster redis = real().config("cluster-node-timeout", "5000").start();
                 Jedis client = connect(redis.masterOf("b"))) {

@@ -12,6 +12,7 @@ import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.catalog.SystemAdapter;
 import io.embeddedcluster.internal.edge.Verdict;
+import io.embeddedcluster.internal.engine.NodeCapability;
 import io.embeddedcluster.internal.fault.ChaosTarget;
 import io.embeddedcluster.redis.internal.command.CommandNames;
 import io.embeddedcluster.redis.internal.slots.HashSlot;
@@ -82,7 +83,9 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
                     }));
             faultTypes.addAll(evictions());
         }
-        if (operator.plan().serverCount() == 1 && !operator.plan().isCluster()) {
+        if (operator.plan().serverCount() == 1
+                && !operator.plan().isCluster()
+                && operator.engine().capabilities().contains(NodeCapability.WIPE)) {
             faultTypes.add(loseData());
         }
         // Reference redis#faults-by-name: a request to a Redis Cluster with several masters | `move-slot` | the slot of
