@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * <p>The navigation is the guide, {@code docs/README.md}. A heading of the guide begins a part, and a list item that begins with a link is a
  * page. The items in the index of a folder, such as the recipes, follow this index.
  *
- * <p>Pages and pictures keep their paths, so their links stay as they are. Each other linked file or folder becomes a text below {@code
- * source}, because the site knows no address of the repository.
+ * <p>Pages and pictures keep their paths, so their links stay as they are. A link to the source of a public type leads to its Javadoc. Each
+ * other linked file or folder becomes a text below {@code source}, because the site knows no address of the repository.
  */
 final class Book {
 
@@ -36,6 +36,10 @@ final class Book {
 
     private static final Pattern JAVA_BLOCK = Pattern.compile("^```java\n.*?^```$", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Pattern CALLED_METHOD = Pattern.compile("(?<=\\.)\\w+(?=\\()");
+
+    /** Group 1 is the path of a type or of a package's description. The script "build" gives the same files to Javadoc. */
+    private static final Pattern PUBLIC_SOURCE =
+            Pattern.compile("testkit-(?!examples/)[^/]+/src/main/java/(?!.*/internal/)(.*)\\.java");
 
     private final Path folder;
 
@@ -125,6 +129,10 @@ final class Book {
         if (target.toString().endsWith(".png")) {
             Files.write(created(target), Files.readAllBytes(target));
             return target;
+        }
+        Matcher source = PUBLIC_SOURCE.matcher(slashed(target));
+        if (source.matches()) {
+            return JAVADOC.resolveSibling(source.group(1).replace("package-info", "package-summary") + ".html");
         }
         // GitHub Pages leaves out folders whose names begin with a dot.
         Path text = Path.of("source", slashed(target).replaceAll("(^|/)\\.", "$1") + ".txt");

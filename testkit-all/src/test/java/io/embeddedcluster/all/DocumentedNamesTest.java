@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The stand-alone programs have each option, key and command that the docs name. */
@@ -100,29 +102,24 @@ class DocumentedNamesTest {
 
     @Test
     void eachKeyExists() throws IOException {
-        String key = "`([a-z]+(?:\\.[a-z]+)+)`";
+        String sections =
+                section("Addresses", page("reference/settings.md")) + section("Printed keys", page(REFERENCE));
 
-        assertThat(KEYS)
-                .containsAll(find(
-                        key,
-                        find("(?s)### Addresses(.*?)\n#", page("reference/checks.md"))
-                                .get(0)))
-                .containsAll(find(key, String.join(" ", find("\\| printed keys (.*)", page(REFERENCE)))));
+        assertThat(KEYS).containsAll(find("`([a-z]+(?:\\.[a-z]+)+)`", sections));
     }
 
-    @Test
-    void eachCommandExists() throws IOException {
-        String command = "((?:await )?[a-z][a-z-]*)";
-        String reference = page(REFERENCE);
+    @ParameterizedTest
+    @ValueSource(strings = {"programs", "redis", "rabbitmq", "jms", "rocketmq", "zeromq"})
+    void eachCommandExists(String name) throws IOException {
+        String commands = section("Commands", page("reference/" + name + ".md"));
+        String firstCells = String.join(" ", find("(?m)^\\|( `.*?) \\| ", commands));
 
-        assertThat(COMMANDS)
-                .containsAll(find(
-                        "(?m)^" + command,
-                        find("(?s)## Commands.*?```(.*?)```", reference).get(0)))
-                .containsAll(find(
-                        "[|,] `" + command,
-                        find("(?s)\\| Commands \\|(.*?)\n#", reference).get(0)))
-                .containsAll(find("`([a-z]+-message|summary)", reference));
+        assertThat(COMMANDS).containsAll(find(" `((?:await )?[a-z][a-z-]*)", firstCells));
+    }
+
+    /** {@return the section whose heading begins with these words, with its subsections} */
+    private static String section(String heading, String page) {
+        return find("(?s)\n## " + heading + "(.*?)(?:\n## |\\z)", page).getFirst();
     }
 
     private static String page(String name) throws IOException {

@@ -173,7 +173,7 @@ class ReferenceTest {
 
                 Set these configs with `brokerConfig` in `@EmbeddedCluster`.
                 Kafka's [other configs](#other-configs-of-brokers) have no effect, or are refused.
-                Brokers also show the configs of their [listeners](kafka.md#several-listeners), which a test cannot set.
+                Brokers also show the configs of their [listeners](../../testkit-core/src/main/java/io/embeddedcluster/BrokerListener.java), which a test cannot set.
 
                 %s
                 ### Other configs of brokers

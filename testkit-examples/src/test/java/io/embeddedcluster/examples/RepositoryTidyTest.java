@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,10 +20,8 @@ import org.junit.jupiter.api.Test;
  */
 class RepositoryTidyTest {
 
-    private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
-
-    private static final Path README = REPOSITORY.resolve("README.md");
-    private static final Path GUIDE = REPOSITORY.resolve("docs/README.md");
+    private static final Path README = Repository.ROOT.resolve("README.md");
+    private static final Path GUIDE = Repository.ROOT.resolve("docs/README.md");
 
     private static final Pattern JAVA_BLOCK = Pattern.compile(
             "(?:<!-- region: (\\S+)#(\\S+) -->\\n)?```java\\n.*?```\\n(?:\\n<details><summary>Imports.*?</details>\\n)?",
@@ -32,7 +29,7 @@ class RepositoryTidyTest {
 
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?://)([^)#]*)(?:#([^)]*))?\\)");
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("^```.*?^```", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern CODE_BLOCK = Pattern.compile(Markdown.CODE_BLOCK, Pattern.MULTILINE);
 
     private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
 
@@ -54,7 +51,7 @@ class RepositoryTidyTest {
                 assertThat(block.group(1))
                         .as("region of the block\n%s", block.group())
                         .isNotNull();
-                String markdown = new CodeRegion(REPOSITORY, block.group(1), block.group(2)).asMarkdown();
+                String markdown = new CodeRegion(Repository.ROOT, block.group(1), block.group(2)).asMarkdown();
                 block.appendReplacement(expected, Matcher.quoteReplacement(markdown));
             }
             block.appendTail(expected);
@@ -110,8 +107,7 @@ class RepositoryTidyTest {
     /** {@return the names that GitHub gives the headings of a document in links} */
     private static List<String> anchors(Path document) throws IOException {
         return matches(HEADING, prose(document)).stream()
-                .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-'))
+                .map(heading -> Markdown.anchor(heading.group(1)))
                 .toList();
     }
 
@@ -120,9 +116,10 @@ class RepositoryTidyTest {
     }
 
     private static List<Path> documents() throws IOException {
-        try (Stream<Path> files =
-                Files.find(REPOSITORY, 3, (file, attributes) -> file.toString().endsWith(".md"))) {
-            return files.filter(file -> !file.startsWith(REPOSITORY.resolve("target"))) // has the copies for the site
+        try (Stream<Path> files = Files.find(
+                Repository.ROOT, 3, (file, attributes) -> file.toString().endsWith(".md"))) {
+            return files.filter(
+                            file -> !file.startsWith(Repository.ROOT.resolve("target"))) // has the copies for the site
                     .toList();
         }
     }

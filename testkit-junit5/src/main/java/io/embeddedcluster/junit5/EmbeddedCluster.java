@@ -71,6 +71,12 @@ public @interface EmbeddedCluster {
     /**
      * {@return a word in lower case that is unique among the Kafka clusters of the test, such as {@code east}. The nodes then
      * have names such as {@code east-broker-1}, and {@link ClusterName} selects the cluster for a parameter or field.}
+     * {@link io.embeddedcluster.ClusterBuilder#name} has the rules for several clusters in one world.
+     *
+     * <p>An annotation on a method or a subclass inherits only from the outer annotation with the same name. So it can change one cluster, or
+     * add a cluster with a new name.
+     *
+     * <p>Spring tests and {@link ClusterTemplate} refuse a cluster with a name. A property of jqwik refuses a second cluster.
      */
     String name() default "";
 
@@ -91,13 +97,14 @@ public @interface EmbeddedCluster {
 
     /**
      * {@return the number of zones, at most one for each broker. Brokers take the racks {@code a}, {@code b}, {@code c} and so on in turn, and
-     * so do quorum nodes. {@code cluster.zone("a")} returns the nodes of a rack.}
+     * so do quorum nodes. {@code cluster.zone("a")} returns the nodes of a rack.} {@link io.embeddedcluster.ClusterBuilder#zones} has the rules.
      */
     int zones() default 0;
 
     /**
      * {@return the addresses of running ZooKeeper servers for the brokers to use, as {@code host:port} joined by commas. The cluster then
      * has no {@link #quorum()} of its own. No other Kafka cluster may use these servers.}
+     * {@link io.embeddedcluster.ClusterBuilder#quorumConnectString} has the rules.
      */
     String quorumConnectString() default "";
 
@@ -106,7 +113,7 @@ public @interface EmbeddedCluster {
 
     /**
      * {@return configs of the brokers, each as {@code key=value}: for all brokers, as in {@code auto.create.topics.enable=false}, or for
-     * one broker, as in {@code broker-2.broker.rack=b}}
+     * one broker, as in {@code broker-2.broker.rack=b}} The prefix never has the {@link #name() name} of the cluster.
      */
     String[] brokerConfig() default {};
 
@@ -120,7 +127,7 @@ public @interface EmbeddedCluster {
     String[] schemaRegistryConfig() default {};
 
     /**
-     * {@return the release of Kafka that clients see: {@code 2.8}, {@code 3.3}, {@code 3.6}, {@code 3.9}, or {@code 4.0} to {@code 4.4},
+     * {@return the release of Kafka that clients see: {@code 2.8}, {@code 3.0} to {@code 3.9}, or {@code 4.0} to {@code 4.4},
      * which is the default. The brokers offer only the APIs, versions and features of this release.}
      */
     String kafkaVersion() default "";

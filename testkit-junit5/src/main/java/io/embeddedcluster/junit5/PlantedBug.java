@@ -24,6 +24,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>If a bug needs two failures or a late client, inject these faults yourself, because random faults rarely produce
  * such a situation.
+ *
+ * <p>If the test has several Kafka clusters, the annotation applies to all of them.
  */
 @Documented
 @Inherited

@@ -78,7 +78,7 @@ class RedisReferenceTest {
                     ## Configs of Redis servers
 
                     Set these configs with `@EmbeddedRedis(config = …)`, with `RedisCluster.builder().config(…)`, or with `CONFIG SET`.
-                    A server can also start with [`rename-command`](redis.md#settings-of-production).
+                    A server can also start with [`rename-command`](redis.md#renamed-commands).
                     The testkit refuses all other names.
 
                     | Config | Default | Purpose |

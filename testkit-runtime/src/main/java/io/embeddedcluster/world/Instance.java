@@ -48,7 +48,7 @@ public interface Instance extends ClusterNode {
      * named cluster begin with its name, as in {@code east.bootstrap.servers}.
      *
      * <p>The instance has no address for a node or a link that you add after its start.
-     * {@code docs/reference/faults-by-name.md#addresses} lists all keys.
+     * {@code docs/reference/settings.md#addresses} lists all keys.
      *
      * <p>Each client of the instance must take its address from these properties, because the testkit cannot cut a
      * direct connection to a server. If the instance ignores them, an exploration stops with an error. If only some of

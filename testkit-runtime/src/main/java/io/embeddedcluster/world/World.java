@@ -102,7 +102,7 @@ public interface World extends AutoCloseable {
      * kills the process. The process ends with the JVM of the test, even if this JVM gets {@code SIGKILL}.
      *
      * <p>The process reports its {@link #effects} over TCP, as
-     * {@code docs/reference/faults-by-name.md#effects-of-a-process} describes.
+     * {@code docs/reference/programs.md#effects-of-a-process} describes.
      *
      * @param command gives the command, the folder, the environment and the output. The environment also gets {@link Instance#properties}, as in {@code
      *     BOOTSTRAP_SERVERS}, and {@code INSTANCE_NAME}

@@ -53,6 +53,11 @@ public interface KafkaRequestFaults extends RequestFaults<KafkaRequestFaults> {
      * as usual. Without such a selection, the error hits
      * the whole request. So does an error that Kafka gives only to a whole request, such as {@code NOT_COORDINATOR} for the partitions of a commit.
      *
+     * <p>Another fault can still hit the other parts of the request. As in Kafka, each error about a session, a group, a
+     * transaction or the controller fails all topics of the request. So does any error for a heartbeat,
+     * {@code DESCRIBE_LOG_DIRS}, {@code DESCRIBE_QUORUM} or {@code LIST_PARTITION_REASSIGNMENTS}, because their responses
+     * have no error field for a single topic.
+     *
      * @throws IllegalArgumentException if the error would hit one topic or partition of a {@code SHARE_FETCH}
      */
     Fault answer(KafkaError error);

@@ -56,6 +56,10 @@ public interface NodeFaults {
      * Freezes the metadata that the selected brokers give to clients, so they report neither new topics nor new leaders, as if they lagged behind
      * the controller. This holds for topics, configs and brokers, until the fault or the broker ends. Replication and coordinators go on.
      *
+     * <p>The broker gives outdated answers to {@code METADATA}, {@code DESCRIBE_TOPIC_PARTITIONS}, {@code DESCRIBE_CLUSTER}
+     * and {@code DESCRIBE_CONFIGS}. Only the configs of brokers stay up to date in these answers. Each outdated answer adds
+     * one to {@code timesFired()}. The testkit's own methods, such as {@code cluster.leaderOf}, still return the true state.
+     *
      * @throws IllegalArgumentException if the node is not a broker
      */
     Fault staleMetadata();

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 
-/** Differences in {@code docs/reference/differences.md} about brokers that no other test checks. */
+/** Differences in {@code docs/reference/kafka.md} about brokers that no other test checks. */
 class BrokerDivergenceTest {
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.internal.explore.summary.CasePictures;
 import io.embeddedcluster.internal.explore.summary.Grid;
+import io.embeddedcluster.support.DocumentedFaults;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -255,13 +255,8 @@ class ReportInBrowserTest {
 
     @Test
     void eachDocumentedFaultHasAFamily() throws IOException {
-        String tables = Files.readString(Path.of("..", "docs", "reference", "faults-by-name.md"))
-                .split("\n## Faults by name", -1)[1];
-        List<String> faults = Pattern.compile("(?:\\||`,) `([a-z-]+)`(?=,| \\|)")
-                .matcher(tables)
-                .results()
-                .map(name -> "'" + name.group(1) + "'")
-                .toList();
+        List<String> faults =
+                DocumentedFaults.names().stream().map(name -> "'" + name + "'").toList();
 
         assertThat(faults).contains("'lose-answer'", "'deadlock'");
         assertThat(browser.ask(faults + ".filter(fault => familyOf(fault) === FAMILIES.at(-1))"))

@@ -119,6 +119,15 @@ class SiteInBrowserTest {
     }
 
     @Test
+    void linkToAPublicTypeShowsItsJavadoc() {
+        follow("#mdbook-sidebar a[href$=\"docs/checks.html\"]");
+        follow("main a[href$=\"TrafficBuilder.html\"]");
+
+        awaitPage("javadoc/io/embeddedcluster/TrafficBuilder.html");
+        assertThat(browser.text("body")).contains("producerConfig");
+    }
+
+    @Test
     void linkToAFileOfTheRepositoryShowsThisFile() {
         follow("main a[href$=\"LICENSE.txt\"]");
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One {@link Script} for each row of the first table about RabbitMQ in {@code docs/reference/differences.md}, in the same order. */
+/** One {@link Script} for each row of the table {@code docs/reference/rabbitmq.md#answers}. */
 @Tag("comparison")
 @Tag("rabbitmq-server")
 @ExtendWith(Oracle.Resolver.class)

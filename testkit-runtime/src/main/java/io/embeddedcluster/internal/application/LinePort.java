@@ -20,13 +20,13 @@ public final class LinePort implements AutoCloseable {
     /** The key under which a process gets the address at which it reports its effects. */
     public static final String EFFECTS_KEY = "effects.address";
 
-    // Reference faults-by-name#effects-of-a-process: Your code connects to the TCP address in the environment variable
+    // Reference programs#effects-of-a-process: Your code connects to the TCP address in the environment variable
     // `EFFECTS_ADDRESS`, sends a line such as `effect shipped order-7`, and waits for the answer `ok`. This adds
     // `order-7` to the list `world.effects("shipped")`.
-    // Reference faults-by-name#effects-of-a-process: A test in another language can report and check effects in the
-    // same way. Start the test with the testkit's [`explore` command](../ci.md#explore-a-command), which sets
-    // `EFFECTS_ADDRESS` for the test too. At this address, the test can also send [the commands](programs.md#commands)
-    // `effects` and `check-effects`, which count and check the reported work.
+    // Reference programs#effects-of-a-process: A test in another language can report and check effects in the same way.
+    // Start the test with the testkit's [`explore` command](../ci.md#explore-a-command), which sets `EFFECTS_ADDRESS`
+    // for the test too. At this address, the test can also send [the commands](#commands) `effects` and
+    // `check-effects`, which count and check the reported work.
     /** The command with which a process reports an effect. */
     public static final String EFFECT_USAGE = "effect <list> <name>";
 

@@ -16,10 +16,10 @@ public interface JunitExplorer {
     /** The attributes of {@code @ExploreTest}, which explains them. */
     record Attributes(int seconds, long seed, List<String> except, List<String> also) {}
 
-    // Reference faults-by-name#the-setup-of-an-explored-test: An exploration runs your test in extra JVMs, the
-    // [workers](exploration.md#slower-modes). A worker gets the class path, JVM options, system properties,
-    // environment, working folder and Java agents of the JVM of your test. It does not get the debugger, JMX port or
-    // recording of that JVM, and it runs none of JUnit's listeners. It also has its own static fields.
+    // Reference exploration#the-setup-of-an-explored-test: An exploration runs your test in extra JVMs, the
+    // [workers](#slower-modes). A worker gets the class path, JVM options, system properties, environment, working
+    // folder and Java agents of the JVM of your test. It does not get the debugger, JMX port or recording of that JVM,
+    // and it runs none of JUnit's listeners. It also has its own static fields.
     /** {@return this part of the explorer on the class path} */
     static JunitExplorer get() {
         return Bridge.explorer().junit();
@@ -28,22 +28,22 @@ public interface JunitExplorer {
     /** {@return the names of the settings of explorations} */
     Set<String> settings();
 
-    // Reference faults-by-name#the-setup-of-an-explored-test: With `@ExploreTest`, each worker usually calls your
+    // Reference exploration#the-setup-of-an-explored-test: With `@ExploreTest`, each worker usually calls your
     // `@BeforeAll` method only once, for all its runs. It calls `@BeforeAll` before each run if the class has
     // `Lifecycle.PER_CLASS`. It also does so if the testkit [injects the cluster](../junit.md#parameters-and-fields)
     // into a static field, or into a parameter of `@BeforeAll`.
-    // Reference faults-by-name#the-setup-of-an-explored-test: If the class of an `@ExploreTest` has an `@AfterAll`
-    // method, and you have set `embeddedcluster.explore.workers`, each run calls both `@BeforeAll` and `@AfterAll`.
-    // Reference faults-by-name#the-setup-of-an-explored-test: If an exploration runs in the JVM of your test instead of
-    // in workers, its runs follow one another. To run them side by side, add `@Execution(CONCURRENT)`. This has no
-    // effect on a Spring test.
+    // Reference exploration#the-setup-of-an-explored-test: If the class of an `@ExploreTest` has an `@AfterAll` method,
+    // and you have set `embeddedcluster.explore.workers`, each run calls both `@BeforeAll` and `@AfterAll`.
+    // Reference exploration#the-setup-of-an-explored-test: If an exploration runs in the JVM of your test instead of in
+    // workers, its runs follow one another. To run them side by side, add `@Execution(CONCURRENT)`. This has no effect
+    // on a Spring test.
     /** Explores a test template. Each run in the test's own JVM is one of the invocations. */
     Stream<TestTemplateInvocationContext> invocations(ExtensionContext template, Attributes attributes);
 
     /** Any class begins. */
     void classBegins(ExtensionContext context) throws ClassNotFoundException;
 
-    // Reference faults-by-name#the-setup-of-an-explored-test: Each run of an exploration gets an empty folder in
+    // Reference exploration#the-setup-of-an-explored-test: Each run of an exploration gets an empty folder in
     // `java.io.tmpdir`, and [an empty default `state.dir`](kafka.md#local-stores-of-kafka-streams) for Kafka Streams.
     /** The setup of any class or test begins. */
     void setUpBegins(ExtensionContext context);
@@ -66,26 +66,25 @@ public interface JunitExplorer {
     /** Executes the method of a test with a declared cluster. */
     void proceedDeclared(Invocation<Void> method, ExtensionContext test) throws Throwable;
 
-    // Reference faults-by-name#the-waits-of-an-explored-test: your test waits in a way that an exploration [cannot
-    // extend](exploration.md#the-hold), as with `Thread.join` | The wait can end before your application has recovered
-    // from a fault. You can then get a false bug report: if the test closes the application too early, or if the
-    // application needs many seconds to report an error
-    // Reference faults-by-name#the-waits-of-an-explored-test: your test must see a passing state, such as "in progress"
-    // | After a fault, an exploration extends the waits of a test until the application has finished, so this test
-    // would miss its state and fail. The testkit then extends only the last wait of the test, or no wait, and its
-    // summary says so
-    // Reference faults-by-name#the-waits-of-an-explored-test: your application lies in the test sources, and runs on
-    // the thread of the test | An exploration cannot distinguish the waits of the application from the waits of the
-    // test. So after a fault, it extends both
+    // Reference exploration#waits-that-cause-trouble: your test waits in a way that an exploration [cannot
+    // extend](#the-hold), as with `Thread.join` | The wait can end before your application has recovered from a fault.
+    // You can then get a false bug report: if the test closes the application too early, or if the application needs
+    // many seconds to report an error
+    // Reference exploration#waits-that-cause-trouble: your test must see a passing state, such as "in progress" | After
+    // a fault, an exploration extends the waits of a test until the application has finished, so this test would miss
+    // its state and fail. The testkit then extends only the last wait of the test, or no wait, and its summary says so
+    // Reference exploration#waits-that-cause-trouble: your application lies in the test sources, and runs on the thread
+    // of the test | An exploration cannot distinguish the waits of the application from the waits of the test. So after
+    // a fault, it extends both
     /** Executes the method of any test. */
     void proceed(Invocation<Void> method, ExtensionContext test) throws Throwable;
 
-    // Reference faults-by-name#the-waits-of-an-explored-test: a run fails with a timeout of your application, of an
-    // HTTP client or of `assertTimeoutPreemptively` | If the exploration skips idle time, as it usually does, it
-    // reports no bug for this failure. It lists the run as [not judged](../explore-results.md#not-judged)
-    // Reference faults-by-name#the-waits-of-an-explored-test: your test has JUnit's `@Timeout` | It has no effect in
-    // the workers, whose clocks skip idle time. Instead, the testkit ends a test that still waits after about five
-    // minutes on such a clock. A slow test, and a test with a [long fault](#long-faults), get more time
+    // Reference exploration#waits-that-cause-trouble: a run fails with a timeout of your application, of an HTTP client
+    // or of `assertTimeoutPreemptively` | If the exploration skips idle time, as it usually does, it reports no bug for
+    // this failure. It lists the run as [not judged](../explore-results.md#not-judged)
+    // Reference exploration#waits-that-cause-trouble: your test has JUnit's `@Timeout` | It has no effect in the
+    // workers, whose clocks skip idle time. Instead, the testkit ends a test that still waits after about five minutes
+    // on such a clock. A slow test, and a test with a [long fault](faults-by-name.md#long-faults), get more time
     /** Ends the run of a test, if the test has an open run. Returns the exception with which the run must end. */
     Optional<Throwable> finishRun(ExtensionContext test, Optional<Throwable> failure);
 

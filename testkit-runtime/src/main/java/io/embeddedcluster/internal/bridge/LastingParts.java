@@ -19,9 +19,9 @@ public final class LastingParts {
 
     LastingParts() {}
 
-    // Reference faults-by-name#the-setup-of-an-explored-test: a static container that
-    // [`testkit-drop-in`](../drop-in.md) replaces | new, empty servers at the same ports. If your test fails on empty
-    // servers, the testkit instead lets all runs share the same servers with their data
+    // Reference exploration#the-setup-of-an-explored-test: a static container that [`testkit-drop-in`](../drop-in.md)
+    // replaces | new, empty servers at the same ports. If your test fails on empty servers, the testkit instead lets
+    // all runs share the same servers with their data
     /**
      * Lets later runs replace a lasting cluster, until the cluster is forgotten.
      *
@@ -48,7 +48,7 @@ public final class LastingParts {
         return Optional.ofNullable(durabilities.get(cluster));
     }
 
-    // Reference faults-by-name#the-setup-of-an-explored-test: a static container with a fixed port, which
+    // Reference exploration#the-setup-of-an-explored-test: a static container with a fixed port, which
     // `testkit-drop-in` replaces | the same port. So the runs take place in only one worker, one after another
     /**
      * Adds a fixed port. A worker starts the same containers, so this JVM lends it their ports.

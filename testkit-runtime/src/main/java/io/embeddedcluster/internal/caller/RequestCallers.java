@@ -137,7 +137,7 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     // probably sent as its input.
     // Reference exploration#whose-call-it-is: In a build with several modules, a module can be a part of the
     // application or a helper of the tests. The testkit decides this from [the layout of your build and the scopes of
-    // its dependencies](faults-by-name.md#modules).
+    // its dependencies](#modules).
     private Caller decide(Occurrence call, Optional<Caller> noted) {
         return switch (call.role()) {
             case SENDS -> ofSend(call, noted);

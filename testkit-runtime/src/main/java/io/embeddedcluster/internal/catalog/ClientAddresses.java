@@ -8,19 +8,18 @@ import java.util.Optional;
 /** Gives instances and programs the addresses of a system. Threading: any thread but an event loop, unless a method says otherwise. */
 public interface ClientAddresses {
 
-    // Reference faults-by-name#addresses: Kafka, ZooKeeper | `bootstrap.servers`, `quorum.connect`,
-    // `schema.registry.url`
-    // Reference faults-by-name#addresses: Redis | `redis.nodes`, `redis.url`, `redis.user`, `redis.password`,
-    // `redis.tls.ca`, `redis.sentinels`, `redis.sentinel.master`, `redis.sentinel.password`
-    // Reference faults-by-name#addresses: RabbitMQ | `rabbitmq.nodes`, `rabbitmq.user`, `rabbitmq.password`,
+    // Reference settings#addresses: Kafka, ZooKeeper | `bootstrap.servers`, `quorum.connect`, `schema.registry.url`
+    // Reference settings#addresses: Redis | `redis.nodes`, `redis.url`, `redis.user`, `redis.password`, `redis.tls.ca`,
+    // `redis.sentinels`, `redis.sentinel.master`, `redis.sentinel.password`
+    // Reference settings#addresses: RabbitMQ | `rabbitmq.nodes`, `rabbitmq.user`, `rabbitmq.password`,
     // `rabbitmq.vhost`, and `rabbitmq.uri`, which is the URI of the first node
-    // Reference faults-by-name#addresses: JMS | `jms.nodes` lists the brokers. `jms.url`, `jms.openwire.url` and
+    // Reference settings#addresses: JMS | `jms.nodes` lists the brokers. `jms.url`, `jms.openwire.url` and
     // `jms.amqp.url` are URLs with which a client fails over between the brokers
-    // Reference faults-by-name#addresses: RocketMQ | `rocketmq.namesrv.addr`
-    // Reference faults-by-name#addresses: a ZeroMQ proxy that you have named `feed` | `zeromq.feed` is the endpoint for
+    // Reference settings#addresses: RocketMQ | `rocketmq.namesrv.addr`
+    // Reference settings#addresses: a ZeroMQ proxy that you have named `feed` | `zeromq.feed` is the endpoint for
     // sockets that connect, and `zeromq.feed.bind` is the endpoint for the socket that binds
-    // Reference faults-by-name#addresses: a proxy that you have named `db`, as in `world.link("db", …)` | `link.db` is
-    // the address of the proxy. A proxy in front of a database has `sql.db.url` and `sql.db.address`
+    // Reference settings#addresses: a proxy that you have named `db`, as in `world.link("db", …)` | `link.db` is the
+    // address of the proxy. A proxy in front of a database has `sql.db.url` and `sql.db.address`
     /**
      * Returns the settings of an instance's clients.
      *
@@ -34,9 +33,9 @@ public interface ClientAddresses {
         return "";
     }
 
-    // Reference faults-by-name#addresses: For tests in other languages, the commands `run` and `explore` of [a
-    // stand-alone program](programs.md) pass the same addresses in environment variables, such as `BOOTSTRAP_SERVERS`.
-    // The command `start` prints the addresses, but leaves out the logins, `redis.url` and `rabbitmq.uri`.
+    // Reference settings#addresses: For tests in other languages, the commands `run` and `explore` of [a stand-alone
+    // program](programs.md) pass the same addresses in environment variables, such as `BOOTSTRAP_SERVERS`. The command
+    // `start` prints the addresses, but leaves out the logins, `redis.url` and `rabbitmq.uri`.
     /** {@return the addresses and logins for a client that is no instance, under the keys of the stand-alone programs} */
     Map<String, String> directProperties(RunningCluster cluster);
 

@@ -116,7 +116,7 @@ public final class SettingNames {
             // proxy for faults in front of your databases](../databases.md#where-the-link-comes-from)
             "embeddedcluster.sql.links",
             // Reference settings#settings: `embeddedjms.artemis.home`, `embeddedjms.classic.home` | the installation
-            // folder, if the tests must use [your own release of ActiveMQ](jms.md#clients-and-settings)
+            // folder, if the tests must use [your own release of ActiveMQ](jms.md#another-release-of-the-broker)
             "embeddedjms.artemis.home",
             "embeddedjms.classic.home",
             "embeddedjms.seed",

@@ -38,7 +38,7 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
 
     // Reference faults-by-name#faults-of-requests-and-servers: at any request | `short-outage`, `outage` | no server of
     // the cluster is reachable for 0.5 s, or for 5 s with `outage`. An exploration tries `short-outage` only if it runs
-    // with the real clock. A schema registry has [outages of its own](schema-registry.md#faults)
+    // with the real clock. A schema registry has [outages of its own](schema-registry.md#faults-by-name)
     // Reference faults-by-name#long-faults: `long-outage` | no server of the cluster is reachable for 150 s
     // Reference faults-by-name#long-faults: `outage-of-answers` | for 150 s, the servers of the cluster handle the
     // requests, but all answers are lost

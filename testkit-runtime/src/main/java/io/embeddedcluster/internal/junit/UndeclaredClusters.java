@@ -42,11 +42,11 @@ public final class UndeclaredClusters extends FailureReports
         return constructor.proceed();
     }
 
-    // Reference faults-by-name#the-setup-of-an-explored-test: a cluster that your own code starts and keeps in a static
+    // Reference exploration#the-setup-of-an-explored-test: a cluster that your own code starts and keeps in a static
     // field | the same cluster, with the data of the earlier runs
-    // Reference faults-by-name#the-setup-of-an-explored-test: a cluster that the test method starts, in the thread of
-    // the test | a new cluster. If the method closes the cluster, the testkit delays this `close()` until the method
-    // has ended
+    // Reference exploration#the-setup-of-an-explored-test: a cluster that the test method starts, in the thread of the
+    // test | a new cluster. If the method closes the cluster, the testkit delays this `close()` until the method has
+    // ended
     @Override
     public void interceptTestMethod(
             Invocation<Void> test, ReflectiveInvocationContext<Method> which, ExtensionContext context)

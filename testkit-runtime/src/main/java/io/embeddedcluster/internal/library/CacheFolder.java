@@ -29,6 +29,11 @@ public final class CacheFolder {
         void unpack(URL resource, Path folder) throws IOException;
     }
 
+    // Reference operating-systems#files: The cache folder has the binaries of PostgreSQL, the native library of Lua,
+    // and the class archives that speed up [the stand-alone programs](../ci.md#tests-in-other-languages). If your
+    // project has no build folder, the [reports](settings.md#the-folder-of-the-reports) go there too.
+    // Reference operating-systems#files: If the testkit cannot write into the cache folder, the tests still run. But
+    // each JVM unpacks PostgreSQL again, and the library LuaJava leaves a file in the temporary folder.
     /** {@return the folder, which exists then; empty if the user has no home that this JVM can write} */
     public static Optional<Path> find() {
         File folder = usualPlace(System.getProperty("os.name"), System.getProperty("user.home"), System.getenv());
@@ -37,6 +42,11 @@ public final class CacheFolder {
                 : Optional.empty();
     }
 
+    // Reference operating-systems#files: any system with the variable `XDG_CACHE_HOME` | the folder that this variable
+    // names
+    // Reference operating-systems#files: Linux | `~/.cache`
+    // Reference operating-systems#files: macOS | `~/Library/Caches`
+    // Reference operating-systems#files: Windows | `%LOCALAPPDATA%`
     /** The start script of the stand-alone programs has the same rule. */
     static File usualPlace(String system, String home, Map<String, String> variables) {
         String usual = system.startsWith("Windows")
@@ -46,6 +56,8 @@ public final class CacheFolder {
         return new File(chosen.isEmpty() ? usual : chosen, NAME);
     }
 
+    // Reference operating-systems#files: Several builds can use the cache folder at once, and you can delete it between
+    // builds.
     /**
      * Returns the folder with the files of a resource, and unpacks them at the first call. The folder gets its name only when it is complete,
      * so no JVM sees half of it.

@@ -15,19 +15,18 @@ public interface CallerSource {
     /** Watches the clients of one more member of the world. */
     default void watch(ClusterParts member) {}
 
-    // Reference faults-by-name#whose-call-it-is: the classes of the application lie in `src/test` | The testkit
+    // Reference exploration#calls-on-the-wrong-side: the classes of the application lie in `src/test` | The testkit
     // recognizes the test's own messages, SQL statements and consumers. But it takes the test's other calls, such as
     // Redis commands, for calls of the application, and injects faults into them. The same happens to a test helper,
     // such as a fake payment service. You can then get a wrong bug report | make these calls in `@BeforeEach`
-    // Reference faults-by-name#whose-call-it-is: the test and the application send to the same topic or queue at the
-    // same time | The testkit injects no fault into either message, so it can miss a bug | none
-    // Reference faults-by-name#whose-call-it-is: the test and the application both consume the same topic | If the
+    // Reference exploration#calls-on-the-wrong-side: the test and the application send to the same topic or queue at
+    // the same time | The testkit injects no fault into either message, so it can miss a bug | none
+    // Reference exploration#calls-on-the-wrong-side: the test and the application both consume the same topic | If the
     // application uses Kafka Streams, Spring Cloud Stream or `topicPattern`, its consumer may get no faults, so the
     // testkit can miss a bug | none
-    // Reference faults-by-name#whose-call-it-is: If the test [starts the application through the
-    // testkit](../faults.md#kill-your-application), only the requests of this application get faults. Otherwise the
-    // testkit recognizes the caller by [the stack trace of each call](exploration.md#whose-call-it-is).
-    // Reference faults-by-name#whose-call-it-is: An outage or a restart breaks the connections of all clients. If the
+    // Reference exploration#whose-call-it-is: If the test [starts the application through the
+    // testkit](../faults.md#kill-your-application), only the requests of this application get faults.
+    // Reference exploration#whose-call-it-is: An outage or a restart breaks the connections of all clients. If the
     // test's own call then fails, the run is [not judged](../explore-results.md#not-judged).
     /** {@return the caller} Ask once for each side of a request. */
     default Caller of(Occurrence call) {
@@ -49,11 +48,10 @@ public interface CallerSource {
         return Optional.empty();
     }
 
-    // Reference faults-by-name#whose-call-it-is: the summary says that the exploration could use neither [extra
-    // JVMs](exploration.md#slower-modes) nor the testkit's [Java
-    // agent](operating-systems.md#the-agent-in-the-jvm-of-the-test) | If the test and the application share a client,
-    // this client gets no faults. Also, a fault can hit a message that the test sends later | give the test [its own
-    // client](../junit.md#parameters-and-fields)
+    // Reference exploration#calls-on-the-wrong-side: the summary says that the exploration could use neither [extra
+    // JVMs](#slower-modes) nor the testkit's [Java agent](operating-systems.md#the-agent-in-the-jvm-of-the-test) | If
+    // the test and the application share a client, this client gets no faults. Also, a fault can hit a message that the
+    // test sends later | give the test [its own client](../junit.md#parameters-and-fields)
     /** {@return the threads behind the calls; empty without the agent} */
     default Optional<CallingThreads> threads() {
         return Optional.empty();

@@ -32,7 +32,7 @@ record Output(Path path, Optional<Path> module, String sourceSet) {
         }
     }
 
-    // Reference faults-by-name#modules: The testkit ignores the names of the modules. It knows the output folders of
+    // Reference exploration#modules: The testkit ignores the names of the modules. It knows the output folders of
     // Maven, Gradle, sbt, IntelliJ and Eclipse.
     private static final List<Layout> LAYOUTS = List.of(
             // Gradle, also with another folder for its build, and with Kotlin's annotation processors

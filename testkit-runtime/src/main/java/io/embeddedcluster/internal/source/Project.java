@@ -23,7 +23,7 @@ final class Project {
             "\\w+\\.((github|gitlab|bitbucket|apache|eclipse|springframework|google|co|com|org|gov|ac)\\.)?+\\w+\\.");
 
     private static final String OF_TESTKIT = "io.embeddedcluster.";
-    private static final String RULES = " The rules are in docs/reference/faults-by-name.md#modules.";
+    private static final String RULES = " The rules are in docs/reference/exploration.md#modules.";
 
     /** The part that a folder or jar of the project plays for the test. */
     private enum Role {
@@ -61,9 +61,9 @@ final class Project {
         this.ofTest = outputOf(test);
     }
 
-    // Reference faults-by-name#modules: The testkit treats a jar from a Maven repository as a module of your project
-    // only if its classes have the same root package as the test, such as `com.shop`. Any other jar is a library. A
-    // call that a library makes belongs to the code of yours that has called the library.
+    // Reference exploration#modules: The testkit treats a jar from a Maven repository as a module of your project only
+    // if its classes have the same root package as the test, such as `com.shop`. Any other jar is a library. A call
+    // that a library makes belongs to the code of yours that has called the library.
     Origin originOf(Class<?> type) {
         String location = location(type).map(URL::toString).orElse("");
         if (location.equals(location(test).map(URL::toString).orElse(""))) {
@@ -125,17 +125,17 @@ final class Project {
         return roles.computeIfAbsent(output, this::decide);
     }
 
-    // Reference faults-by-name#modules: the test sources of any module, Gradle's test fixtures, or a jar with the
+    // Reference exploration#modules: the test sources of any module, Gradle's test fixtures, or a jar with the
     // classifier `tests` or `test-fixtures` | the test, so it gets no faults | no
-    // Reference faults-by-name#modules: the main sources of the test's module, or a module on which these main sources
+    // Reference exploration#modules: the main sources of the test's module, or a module on which these main sources
     // depend | the application, so it gets faults | no
-    // Reference faults-by-name#modules: a module on which only the tests depend, with Maven's scope `test` or with
+    // Reference exploration#modules: a module on which only the tests depend, with Maven's scope `test` or with
     // `testImplementation` | the test, so it gets no faults | yes
-    // Reference faults-by-name#modules: a module or source set that uses a test library, such as JUnit, AssertJ,
-    // Mockito or Testcontainers | the test, so it gets no faults | yes
-    // Reference faults-by-name#modules: a dependency with the scope `compile`, `runtime` or `implementation`, if the
+    // Reference exploration#modules: a module or source set that uses a test library, such as JUnit, AssertJ, Mockito
+    // or Testcontainers | the test, so it gets no faults | yes
+    // Reference exploration#modules: a dependency with the scope `compile`, `runtime` or `implementation`, if the
     // test's own module contains only tests | the application, so it gets faults | no
-    // Reference faults-by-name#modules: any other module or source set | the application, so it gets faults | yes, as a
+    // Reference exploration#modules: any other module or source set | the application, so it gets faults | yes, as a
     // guess
     private Role decide(Output output) {
         boolean isOwn = isInModuleOfTest(output);
@@ -148,7 +148,7 @@ final class Project {
         return isOwn ? Role.APPLICATION : ofOtherModule(output);
     }
 
-    // Reference faults-by-name#modules: A module that contains only tests often gives all its dependencies the scope
+    // Reference exploration#modules: A module that contains only tests often gives all its dependencies the scope
     // `test`, even the application. So in such a module, the testkit treats a dependency with the scope `test` as a
     // helper only if another module of your project has a scope such as `compile`.
     /** A module that has only tests often gives the application and its helpers the same scope. */
@@ -171,12 +171,12 @@ final class Project {
         return scopes.isForMain(output) ? Role.APPLICATION : Role.UNKNOWN;
     }
 
-    // Reference faults-by-name#a-module-on-the-wrong-side: it treats a part of your application as a test helper | The
+    // Reference exploration#a-module-on-the-wrong-side: it treats a part of your application as a test helper | The
     // calls of this module get no faults, so a bug there stays hidden. Only the beans of a `@SpringBootApplication`
     // still get faults | give the module the scope `compile` or `runtime`, or use `implementation` in Gradle
-    // Reference faults-by-name#a-module-on-the-wrong-side: it treats a test helper as a part of your application | A
-    // fault can lose the input that the helper sends, and you get a wrong bug report | give the helper the scope
-    // `test`, and the application a scope such as `compile`. Or move the helper into test fixtures or a `test-jar`
+    // Reference exploration#a-module-on-the-wrong-side: it treats a test helper as a part of your application | A fault
+    // can lose the input that the helper sends, and you get a wrong bug report | give the helper the scope `test`, and
+    // the application a scope such as `compile`. Or move the helper into test fixtures or a `test-jar`
     /** {@return sentences that name the code whose role the testkit has concluded or guessed so far} */
     synchronized List<String> remarks() {
         return Stream.of(Role.values())

@@ -27,6 +27,11 @@ public final class ReportFolder {
         System.setProperty(PROPERTY, ofTests().toString());
     }
 
+    // Reference settings#the-folder-of-the-reports: a folder `target` | `target/surefire-reports`
+    // Reference settings#the-folder-of-the-reports: a folder `build`, and no folder `target` | `build/test-results`
+    // Reference settings#the-folder-of-the-reports: neither `target` nor `build` | a folder `reports-…` in [the
+    // testkit's cache folder](operating-systems.md#files). Each build of the project uses the same folder. If there is
+    // no cache folder, the testkit uses `embedded-cluster-reports` in the working directory
     /** {@return the folder for the tests of a module} */
     public static Path of(Path module) {
         if (Files.isDirectory(module.resolve("target"))) {

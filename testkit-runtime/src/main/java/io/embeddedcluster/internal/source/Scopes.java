@@ -21,7 +21,7 @@ record Scopes(List<Dependency> ofMain, List<Dependency> ofTests) {
         return test.module().map(module -> read(module, test)).orElse(NONE);
     }
 
-    // Reference faults-by-name#modules: To learn the scopes of your dependencies, the testkit reads your build files as
+    // Reference exploration#modules: To learn the scopes of your dependencies, the testkit reads your build files as
     // text, and does not run the build. In the POMs of your project, it ignores profiles and properties. With Gradle,
     // it reads plain declarations in each module's own script, such as `testImplementation(project(":support"))`. It
     // does not understand plugins or version catalogs.

@@ -1,5 +1,5 @@
 'use strict';
-// The columns of the grid: families of faults that mean the same to an application. docs/reference/faults-by-name.md has the names.
+// The columns of the grid: families of faults that mean the same to an application. The sections "Faults by name" of docs/reference have the names.
 
 /** A fault belongs to the first family whose pattern matches its name. */
 const FAMILIES = [

@@ -54,6 +54,8 @@ record KafkaImage(String name) implements KafkaCode {
 
     // Reference kafka#the-engine-containers: The test must run on Linux and outside of a container, because the
     // containers share the network, the process ids and a folder with the test.
+    // Reference operating-systems#differences: On Windows and macOS, you cannot run a test on real Kafka brokers in
+    // Docker: [the engine `containers`](kafka.md#the-engine-containers) fails there.
     /** On other systems, Docker runs in a virtual machine, which has its own network and its own process ids. */
     static void requireLinux(String operatingSystem) {
         if (!operatingSystem.equals("Linux")) {

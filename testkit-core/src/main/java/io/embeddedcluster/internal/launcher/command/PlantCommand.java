@@ -16,8 +16,8 @@ final class PlantCommand {
 
     void addTo(CommandTable commands) {
         // Reference programs#kafka: `plant <bug>` | plants [a bug in the
-        // brokers](../../testkit-core/src/main/java/io/embeddedcluster/fault/BrokerBug.java), such as `skips-records`.
-        // `heal` does not remove it
+        // brokers](../../testkit-runtime/src/main/java/io/embeddedcluster/fault/BrokerBug.java), such as
+        // `skips-records`. `heal` does not remove it
         commands.ask(
                 "plant <bug>",
                 1,

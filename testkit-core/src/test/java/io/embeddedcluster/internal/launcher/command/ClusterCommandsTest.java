@@ -247,7 +247,7 @@ class ClusterCommandsTest {
                 .flatMap(ClusterCommandsTest::eachCondition)
                 .forEach(usage -> assertThat(guide)
                         .as(usage)
-                        .anyMatch(line -> line.equals(usage) || line.startsWith(usage + "  ")));
+                        .anyMatch(line -> line.startsWith("| `" + usage.replace("|", "\\|") + "` |")));
     }
 
     private static Stream<String> eachCondition(String usage) {

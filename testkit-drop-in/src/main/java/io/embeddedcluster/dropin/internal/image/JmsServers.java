@@ -19,7 +19,7 @@ record JmsServers(JmsCluster jms, String description) implements Servers {
     private static final List<Integer> PORTS = List.of(61616, 5672, 61613);
 
     // Reference drop-in#releases: Artemis, ActiveMQ Classic | Artemis 2.58, Classic 6.4 | To run another release,
-    // unpack it, and [give the testkit its folder](jms.md#clients-and-settings)
+    // unpack it, and [give the testkit its folder](jms.md#another-release-of-the-broker)
     static Servers start(Recipe recipe) {
         boolean isArtemis = recipe.image().is("apache/.*artemis");
         Library library = isArtemis ? Library.ARTEMIS : Library.CLASSIC;

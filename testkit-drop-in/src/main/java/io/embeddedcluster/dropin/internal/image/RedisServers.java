@@ -73,7 +73,7 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
         // snapshots. So a kill loses the last writes. Only for Bitnami's images, it also writes an append-only file
         // Reference drop-in#redis: persistence in an [exploration](../explore.md) | If your container sets no
         // persistence, the exploration turns on the append-only file, so that a restart does not wipe the input of your
-        // test. It then tries the loss of all data as a separate fault, [`lose-data`](faults-by-name.md#redis). Its
+        // test. It then tries the loss of all data as a separate fault, [`lose-data`](redis.md#faults-by-name). Its
         // summary says so
         boolean lacksFile = !recipe.image().is("bitnami.*")
                 && !configs.containsKey(RedisConfigs.APPEND_ONLY)

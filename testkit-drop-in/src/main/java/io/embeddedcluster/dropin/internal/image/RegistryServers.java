@@ -22,14 +22,21 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
     // registry](schema-registry.md#containers), as a part of the cluster that replaces your Kafka container | You can
     // set the addresses of the brokers, the listener of the registry, and the compatibility level
     static final String IMAGE = "confluentinc/cp-schema-registry";
+    // Reference schema-registry#containers: A Redpanda container also gets the testkit's schema registry, on port 8081.
     static final int DEFAULT_PORT = 8081;
 
     private static final String PREFIX = "SCHEMA_REGISTRY_";
+    // Reference schema-registry#containers: `KAFKASTORE_BOOTSTRAP_SERVERS` | the network alias and a port of a running
+    // Kafka container
     private static final String BROKERS = PREFIX + "KAFKASTORE_BOOTSTRAP_SERVERS";
+    // Reference schema-registry#containers: `LISTENERS` | one listener without TLS
     private static final String LISTENERS = PREFIX + "LISTENERS";
 
     // Reference drop-in#releases: Confluent's schema registry | from 7.0 on | The testkit's registry behaves the same
     // for all these tags
+    // Reference schema-registry#containers: The testkit starts its registry as a node in the cluster that replaces your
+    // Kafka container. To inject faults, get this cluster from `DropIn.clusterOf(kafka)`, and call its method
+    // `schemaRegistry()`.
     static Servers start(Recipe recipe) {
         Releases.require(
                 recipe.image(),
@@ -42,6 +49,9 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
                 PREFIX
                         + "(KAFKASTORE_(SECURITY_PROTOCOL=PLAINTEXT|TOPIC=_schemas|TOPIC_REPLICATION_FACTOR=.*)|MODE_MUTABILITY=true|ACCESS_CONTROL_\\w+=.*)");
         Map<String, String> config = new TreeMap<>();
+        // Reference schema-registry#containers: `SCHEMA_COMPATIBILITY_LEVEL`, `AVRO_COMPATIBILITY_LEVEL`,
+        // `KAFKASTORE_TIMEOUT_MS` | the same values as the [configs](#configs) `schema.compatibility.level` and
+        // `kafkastore.timeout.ms`
         for (String level : List.of("AVRO_COMPATIBILITY_LEVEL", "SCHEMA_COMPATIBILITY_LEVEL")) {
             recipe.takeVariable(PREFIX + level).ifPresent(value -> config.put("schema.compatibility.level", value));
         }
@@ -49,6 +59,8 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
                 .ifPresent(value -> config.put("kafkastore.timeout.ms", value));
         int port = recipe.takeVariable(LISTENERS).map(RegistryServers::portOf).orElse(DEFAULT_PORT);
         Optional<String> brokers = recipe.takeVariable(BROKERS);
+        // Reference schema-registry#containers: `testkit-drop-in` refuses a registry container that requires a login,
+        // and a second registry for the same cluster.
         recipe.requireAllTaken();
         Surroundings.Neighbour kafka = kafkaAt(brokers.orElse(""), recipe.surroundings());
         return new RegistryServers(
@@ -124,6 +136,7 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
         }
     }
 
+    // Reference schema-registry#containers: If a test removes the Kafka container, its registry stops too.
     /** The cluster belongs to the container of Kafka. */
     @Override
     public void close() {

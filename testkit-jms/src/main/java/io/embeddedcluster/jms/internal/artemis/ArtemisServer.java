@@ -24,6 +24,8 @@ import org.apache.activemq.artemis.spi.core.remoting.Acceptor;
 import org.apache.activemq.artemis.utils.FutureLatch;
 import org.apache.activemq.artemis.utils.collections.LinkedListIterator;
 
+// Reference operating-systems#warnings-of-the-jvm: a use of `sun.misc.Unsafe` | Netty, as a part of the Artemis broker
+// | `--sun-misc-unsafe-memory-access=allow`
 /** The library's server. It holds no lock on a file, because Windows could not copy such a file. Threading: any thread. */
 final class ArtemisServer extends ActiveMQServerImpl {
 

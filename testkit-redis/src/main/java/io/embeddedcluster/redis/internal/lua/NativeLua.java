@@ -40,6 +40,8 @@ public final class NativeLua {
         return new Lua51();
     }
 
+    // Reference operating-systems#warnings-of-the-jvm: a call of a restricted method | Lua, which runs the scripts of
+    // Redis | `--enable-native-access=ALL-UNNAMED`
     /** Takes the steps of the constructor of {@link Lua51Natives}, which does nothing if its field has a path. */
     @SuppressWarnings("restricted") // Lua is native code
     private static void loadFromCache() throws IOException, ReflectiveOperationException {

@@ -32,6 +32,8 @@ public final class PauseSignals {
 
     private PauseSignals() {}
 
+    // Reference operating-systems#differences: On Windows, you cannot `pause()` a real Kafka broker, and such a broker
+    // can die when it deletes files.
     /** {@return whether this machine can pause a process} */
     public static boolean areAvailable() {
         return KILL.isPresent();

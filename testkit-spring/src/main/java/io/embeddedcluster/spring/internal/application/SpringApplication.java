@@ -59,7 +59,7 @@ final class SpringApplication extends HostedApplication {
     // the fault [`replace-context`](#a-new-context).
     // Reference spring#kills: If your application lies in the main sources, the crash spares the listeners that belong
     // to the test. These are the listeners in the test sources, and in [a module of test
-    // helpers](faults-by-name.md#modules).
+    // helpers](exploration.md#modules).
     private Runnable killListeners(boolean dropsUnsentRecords) {
         ListenerContainers containers = beans().containers();
         List<Lifecycle> running =

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Brokers that look like an older Kafka offer what a real broker of this release offers, with the limits that {@code docs/reference/differences.md}
+ * Brokers that look like an older Kafka offer what a real broker of this release offers, with the limits that {@code docs/reference/kafka.md}
  * names. {@code RealKafkaEngineTest} compares the newest release.
  */
 @Timeout(180)

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Our brokers answer random requests as those of Apache Kafka 4.4 do, field by field.
  *
  * <p>Each seed gives a {@link Story}: {@value #REQUESTS} valid and invalid requests of all served APIs and versions, which both servers get
- * in the same order. Some fields cannot be equal. The {@link FuzzedApi} of each API removes them, if {@code docs/reference/differences.md} lists the
+ * in the same order. Some fields cannot be equal. The {@link FuzzedApi} of each API removes them, if {@code docs/reference/kafka.md} lists the
  * difference or if no client can notice it.
  *
  * <p>A failure names its seed. {@code -Dkafka.fuzz.seeds=17-17} runs only this story, with the soak of this class. A larger range runs more

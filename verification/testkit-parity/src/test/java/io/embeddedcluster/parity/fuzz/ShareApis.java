@@ -46,7 +46,7 @@ final class ShareApis {
 
     /**
      * Leaves out negative partitions, because Kafka then cannot initialize the other partitions of the request for 30 seconds. The first
-     * partition of each topic exists, because Kafka otherwise fails at the next deletion of the group: see docs/reference/differences.md.
+     * partition of each topic exists, because Kafka otherwise fails at the next deletion of the group: see docs/reference/kafka.md.
      */
     static FuzzedApi alterOffsets(Draw group, Draw topic) {
         AtomicBoolean isFirst = new AtomicBoolean();

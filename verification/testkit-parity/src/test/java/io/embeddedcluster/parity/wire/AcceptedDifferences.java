@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Exchanges in which our server answers differently than the real one, each with its reason. {@code docs/reference/differences.md} describes them for
+ * Exchanges in which our server answers differently than the real one, each with its reason. {@code docs/reference/zookeeper.md} describes them for
  * users. The tests fail if a difference is not in this list, and also if a listed difference no longer exists.
  */
 final class AcceptedDifferences {

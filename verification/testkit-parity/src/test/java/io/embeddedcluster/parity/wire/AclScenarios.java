@@ -179,7 +179,7 @@ final class AclScenarios {
             a.ask(new CreateRequest(OpCode.CREATE2, path, new byte[0], acl, 0, -1));
             a.ask(getAcl(path));
             a.ask(setAcl("/al", -1, acl.toArray(Acl[]::new)));
-            script.catchUp(); // otherwise the previous ACL could still apply, see docs/reference/differences.md
+            script.catchUp(); // otherwise the previous ACL could still apply, see docs/reference/zookeeper.md
             a.ask(getAcl("/al"));
             a.ask(setAcl("/al", -1, OPEN));
         }

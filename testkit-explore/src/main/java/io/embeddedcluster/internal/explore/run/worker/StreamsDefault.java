@@ -24,6 +24,10 @@ public final class StreamsDefault {
 
     private StreamsDefault() {}
 
+    // Reference kafka#local-stores-of-kafka-streams: Each run gets a new folder as its default `state.dir`. The testkit
+    // deletes only these folders.
+    // Reference kafka#local-stores-of-kafka-streams: An exploration cannot [skip idle
+    // time](exploration.md#slower-modes) while RocksDB opens or writes a store, so it is slower. Its summary says so.
     /** Executes a run in the JVM of the test. Its stores lie in a new folder, which ends with the run. */
     public static <T> T inNewFolder(Supplier<T> run) {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"), "embedded-cluster-streams-" + UUID.randomUUID());
@@ -36,6 +40,17 @@ public final class StreamsDefault {
         }
     }
 
+    // Reference kafka#local-stores-of-kafka-streams: The application sets `state.dir` | The testkit does not touch this
+    // folder. If the store of an earlier run makes the test fail without faults, the testkit does not explore the test
+    // | In the test, set `spring.kafka.streams.state-dir=target/streams/${random.uuid}`, or call `cleanUp()` before the
+    // start
+    // Reference kafka#local-stores-of-kafka-streams: The test first runs as an ordinary test, as with
+    // `embeddedcluster.explore=true` or with `@EmbeddedKafka` | This ordinary run has Kafka's default `state.dir`, and
+    // leaves its store in the folder `kafka-streams` of the temporary folder. So the test can fail in the next build,
+    // as it would without the testkit | `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
+    // Reference kafka#local-stores-of-kafka-streams: JUnit runs tests in parallel, and the exploration runs [in the JVM
+    // of the test](exploration.md#slower-modes) | All runs share Kafka's default `state.dir` |
+    // `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
     /** {@return a function that brings the former default back} */
     static Runnable moveTo(Path folder) {
         try {
