@@ -147,7 +147,7 @@ public final class RabbitClusterBuilder extends BuilderWithDefaults {
     }
 
     /**
-     * Imports a file that RabbitMQ has exported, before the cluster declares its {@linkplain #queue(String) queues}.
+     * Imports a file that RabbitMQ 3 or 4 has exported, before the cluster declares its {@linkplain #queue(String) queues}.
      * If the file has users, they replace {@code guest}, and the {@linkplain RabbitCluster#user() default user} is {@code testkit}.
      *
      * <p>The nodes import users with a password or a hash (SHA-256, SHA-512, MD5), virtual hosts, permissions, topic permissions, policies,

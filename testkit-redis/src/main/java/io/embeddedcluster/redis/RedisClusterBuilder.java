@@ -168,6 +168,8 @@ public final class RedisClusterBuilder extends BuilderWithDefaults {
      * out their configs and their fields of replies.
      * No server has a command that is newer than Redis 7.4. {@link #start()} refuses this setting beside real servers, sentinels or users.
      *
+     * <p>By default, the servers report the version 7.4.0. They have the new commands of Redis 7.4, and otherwise answer as Redis 7.2 does.
+     *
      * @param version of Redis from 5.0 on, as in {@code 6.2}, or of Valkey, as in {@code valkey-8.1}
      * @throws IllegalArgumentException if the testkit does not know the release
      */

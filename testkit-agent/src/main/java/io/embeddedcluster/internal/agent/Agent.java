@@ -71,9 +71,9 @@ public final class Agent {
     // test if it cannot use [extra JVMs](exploration.md#slower-modes), or if it [repeats the run of a bug for its
     // report](exploration.md#the-run-that-shows-a-bug).
     // Reference operating-systems#the-agent-in-the-jvm-of-the-test: An ordinary test loads the agent if it injects a
-    // fault that depends on the calling thread or method. This is [`stall-thread`](faults-by-name.md#long-faults) at a
-    // request, or any fault at [a place that names a method](faults-by-name.md#moments), such as `UPDATE jobs in
-    // Worker.book`.
+    // fault that depends on the calling thread or method. These faults are
+    // [`late-input`](faults-by-name.md#late-input), [`stall-thread`](faults-by-name.md#long-faults) at a request, and
+    // any fault at [a place that names a method](faults-by-name.md#moments), such as `UPDATE jobs in Worker.book`.
     // Reference operating-systems#the-agent-in-the-jvm-of-the-test: The agent does not change the clock of this JVM,
     // and stays loaded until the JVM ends.
     // Reference operating-systems#the-agent-in-the-jvm-of-the-test: When the testkit loads its agent, the JVM prints a

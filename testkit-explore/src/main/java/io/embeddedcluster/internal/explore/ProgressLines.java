@@ -43,6 +43,9 @@ final class ProgressLines implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
+    // Reference settings#explorations-in-a-build: An exploration prints its progress every ten seconds. On a CI server,
+    // it does so only every minute. The testkit recognizes a CI server by one of the environment variables `CI`,
+    // `BUILD_NUMBER` and `TF_BUILD`, unless its value is empty or `false`.
     /** {@return the time between two lines} The usual CI servers set one of these variables. */
     static Duration interval(Map<String, String> environment) {
         return Stream.of("CI", "BUILD_NUMBER", "TF_BUILD")

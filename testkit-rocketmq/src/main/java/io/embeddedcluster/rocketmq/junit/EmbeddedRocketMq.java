@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Methods and constructors can have parameters of these types: {@link io.embeddedcluster.rocketmq.RocketMqCluster}, a started {@code
  * DefaultMQProducer}, and a {@code TransactionMQProducer}, {@code DefaultMQPushConsumer} or {@code DefaultLitePullConsumer} that the test starts
  * itself. The clients come from your own project, and are shut down after the test.
+ *
+ * <p>These clients find a new master quickly: they poll the name servers every 100 ms, and send a heartbeat every 500 ms.
+ * A producer has a send timeout of 10 s, and a consumer has the setting {@code CONSUME_FROM_FIRST_OFFSET}.
  */
 @Documented
 @Inherited

@@ -45,7 +45,8 @@ public final class FaultCatalog {
     private FaultCatalog() {}
 
     // Reference faults-by-name#faults-of-requests-and-servers: With real RabbitMQ nodes, you can use only the faults of
-    // this page. With real Kafka, you cannot use `end-locks`, which takes records away from a member of a share group.
+    // this page, except `lose-leader-for-long`. With real Kafka, you cannot use `end-locks`, which takes records away
+    // from a member of a share group.
     /** {@return the faults at the requests to one member} */
     static List<FaultType> ofRequests(Moments moments, ClusterParts member) {
         Set<Capability> capabilities = member.engine().capabilities();

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * clocks skip idle time. A failure counts only if further runs confirm it, and runs without faults do not have it. At the end, the testkit prints what it has
  * tried. The test also fails if no case could be judged.
  *
+ * <p>In a Spring test, up to 100 runs can share one application context and its clusters. The testkit then restores the data between the runs.
+ *
  * <p>One build often has no time for all faults. It begins with the faults that have shown a bug in an earlier build. Then it takes the faults that no
  * build has tried, and then the faults with the oldest results. The numbers in the summary include only the runs of the present build.
  *

@@ -51,7 +51,8 @@ public enum FindingKind {
      */
     ARCHIVED_RECORD,
     /**
-     * A batch was refused or got no answer. It is not in the log, and the producer has not sent it again. Kafka allows this, so the
+     * A batch was refused or got no answer. It is not in the log, and the producer has not sent it again. With {@code retries=0}, a
+     * change of the leader is enough to cause this. By default, a producer retries for two minutes. Kafka allows such a loss, so the
      * check still passes.
      */
     ABANDONED_WRITE,
@@ -86,7 +87,8 @@ public enum FindingKind {
     ABORTED_READ,
     /**
      * A consumer has received records that its group had received before, because their partition or their lock has moved to another
-     * consumer. Kafka allows this, so the check still passes.
+     * consumer. For example, a consumer loses its partitions if its work takes longer than {@code max.poll.interval.ms}. Kafka allows
+     * this, so the check still passes.
      */
     REDELIVERED_RECORDS,
     /**

@@ -71,9 +71,9 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
         brokers.forEach(broker -> knownBrokers.put(broker.nodeId(), broker));
     }
 
-    // Reference kafka#metadata: Several of our clusters can use the same ZooKeeper servers. Their brokers then form one
-    // Kafka cluster. But a broker knows of a stopped broker that another `Cluster` has started only if it has seen this
-    // broker running. Otherwise it assigns no replicas to the stopped broker, and does not list it as fenced.
+    // Reference kafka#metadata: Do not let two clusters use the same ZooKeeper servers, because their brokers then form
+    // one Kafka cluster. A broker knows of a stopped broker of the other `Cluster` only if it has seen this broker
+    // running. Otherwise it assigns no replicas to the stopped broker, and does not list it as fenced.
     /** {@return the brokers of the cluster that the newest image lacks, sorted by node id} */
     public List<BrokerRegistration> stoppedBrokers() {
         return knownBrokers.values().stream()

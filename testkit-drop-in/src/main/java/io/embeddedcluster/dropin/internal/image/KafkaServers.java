@@ -95,9 +95,11 @@ final class KafkaServers implements Servers {
         }
     }
 
-    // Reference drop-in#kafka: `EMBEDDEDCLUSTER_BROKERS` | A Kafka container with [this
-    // variable](../drop-in.md#add-faults) never runs in Docker. If it asks for several brokers, it must have no
-    // `Network`. Topics have up to three replicas by default
+    // Reference drop-in#kafka: `EMBEDDEDCLUSTER_BROKERS` | Docker would ignore [this
+    // variable](../drop-in.md#add-faults). So if the testkit refuses a part of such a container, the test fails, and
+    // the container does not move to Docker. The container still runs in Docker if `embeddedcluster.dropIn.docker`
+    // names its image, or if [every container](#containers-that-run-in-docker) runs there. If it asks for several
+    // brokers, it must have no `Network`. Topics have up to three replicas by default
     /** A proxy in the network can stand for only one broker. */
     private static int brokerCount(Recipe recipe) {
         boolean hasNetwork = recipe.surroundings().hasNetwork();

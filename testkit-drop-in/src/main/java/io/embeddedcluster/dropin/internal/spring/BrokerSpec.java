@@ -63,6 +63,8 @@ record BrokerSpec(EmbeddedKafka annotation, UnaryOperator<String> placeholders) 
                         name -> placeholders.apply(all.getProperty(name)).strip())));
     }
 
+    // Reference drop-in#embeddedkafka: the attributes `partitions` and `ports` | They apply as with Spring's own
+    // broker. If a listener in the broker properties has a fixed port, the testkit uses this port and ignores `ports`
     /** {@return the ports that the test has chosen, in the order of the brokers} A listener has priority, as in Kafka. */
     List<Integer> fixedPorts(KafkaSetup setup) {
         List<Integer> ofListeners = setup.ports().values().stream()

@@ -38,8 +38,9 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         // Reference exploration#the-run-that-shows-a-bug: The last run usually uses the real clock and the JVM of the
         // build's tests, which rules out that skipped time has caused the failure.
         // Reference exploration#the-run-that-shows-a-bug: The last run skips idle time instead, in an extra JVM, in
-        // four situations: the run would take long in real time, the fault comes before the test method, the fault is
-        // `stall-thread`, or the test fails only if the testkit [extends its waits](#the-hold).
+        // these situations: the run would take long in real time, the fault comes before the test method, the fault is
+        // `stall-thread`, or the test fails only if the testkit [extends its waits](#the-hold). It usually also skips
+        // idle time if the bug does not [fail the build](settings.md#what-fails-the-build).
         boolean needsRealTime = (find.failsTest() || isQuickCheck)
                 && !waitsInVain()
                 && !find.isTooLong()

@@ -1,5 +1,6 @@
 package io.embeddedcluster.internal.explore.plan;
 
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
 import io.embeddedcluster.internal.explore.plan.Case.Position;
@@ -41,6 +42,14 @@ public record Plan(List<Case> cases, List<Case> further) {
 
     private static final int RANK_OF_READS = 3;
     private static final int RANK_OF_USUAL_CALL = 9;
+
+    /**
+     * The number of calls of one kind of request, such as {@code INSERT into shipments}, at which an exploration tries a
+     * fault in its remaining time. It first tries the middle, the last and the first call, and tries a fault that lasts
+     * for minutes only there. Of the other calls, it prefers a call after which the client has acted differently than
+     * usual. Calls beyond the limit get no fault.
+     */
+    @Limit("Explorations")
     private static final int MOST_CALLS = 30;
 
     private static final Comparator<Ranked> BY_RANK = Comparator.comparingInt(Ranked::rank);
@@ -241,6 +250,9 @@ public record Plan(List<Case> cases, List<Case> further) {
         return RANK_OF_POSITION.getOrDefault(ranked, 0);
     }
 
+    // Reference faults-by-name#moments: If a moment occurs several times in a run, an exploration first tries a fault
+    // at the first, the middle and the last occurrence. Further occurrences follow if time is left. To choose the
+    // middle and the last occurrence, the exploration skips requests that find nothing, such as an empty poll.
     /** {@return the position of each occurrence to try} */
     private static Map<Integer, Position> calls(Moment moment, Option faultType) {
         List<Integer> all = targets(moment, faultType);
@@ -281,6 +293,8 @@ public record Plan(List<Case> cases, List<Case> further) {
         return calls.get((calls.size() - 1) / 2);
     }
 
+    // Reference faults-by-name#moments: An exploration sometimes combines two faults in one run. For example, the
+    // first fault hits a write, and the second fault hits the retry of this write.
     /** The second fault hits the next occurrence of the moment, which is the retry or the recovery. */
     private static Stream<Case> pairs(Moment moment) {
         List<Option> best = allowed(moment)

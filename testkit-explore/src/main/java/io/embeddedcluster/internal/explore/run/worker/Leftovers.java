@@ -9,6 +9,7 @@ import java.util.Map;
 /** Notices if the threads that runs have left behind make a worker slow. Threading: the thread that takes the orders. */
 public final class Leftovers {
 
+    /** If the runs have left more threads in a worker, later explorations get a new worker. */
     private static final int MOST_THREADS = 300;
 
     /** In a shorter time, a spinning thread looks like a thread that serves the runs. */

@@ -130,6 +130,9 @@ record Build(Path project, Path folder, long id, Instant begin) {
         return lines;
     }
 
+    // Reference settings#tests-that-are-not-explored: With `mvn` on Linux or macOS, one list has the unexplored tests
+    // of all modules and forked JVMs. With Gradle, `mvnd` or an IDE, and on Windows, each test JVM sees and lists only
+    // its own tests.
     /**
      * A daemon or an IDE outlives its builds, so its list can have the explorations of earlier builds. So only {@code mvn} on Linux or macOS prints one
      * list of the unexplored tests for all modules and forks. With other tools and systems, each JVM prints its own list.

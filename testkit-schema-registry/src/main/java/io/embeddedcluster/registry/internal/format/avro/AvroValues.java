@@ -27,7 +27,7 @@ final class AvroValues {
      * more values as bytes.
      */
     @Limit("Schema registry")
-    private static final int MOST_VALUES_WITHOUT_BYTES = 100_000;
+    private static final int MOST_EMPTY_VALUES = 100_000;
 
     private final BinaryDecoder bytes;
     private final int payloadBytes;
@@ -49,7 +49,7 @@ final class AvroValues {
     }
 
     private @Nullable Object read(Schema type) throws IOException {
-        if (!type.isUnion() && ++valueCount > (long) payloadBytes + MOST_VALUES_WITHOUT_BYTES) {
+        if (!type.isUnion() && ++valueCount > (long) payloadBytes + MOST_EMPTY_VALUES) {
             throw new IOException("too many values");
         }
         return switch (type.getType()) {
