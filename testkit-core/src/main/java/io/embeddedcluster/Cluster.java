@@ -32,9 +32,6 @@ import java.util.Properties;
  * }
  * }</pre>
  *
- * <p>You cannot start the testkit's own servers with shell scripts such as {@code kafka-server-start.sh}. To run them outside of a test,
- * use the stand-alone program.
- *
  * <p>After the cluster is closed, methods that change it or read its state throw an {@link IllegalStateException}. So do the methods that need
  * brokers, if the cluster has no brokers.
  *

@@ -109,8 +109,9 @@ final class Timekeeper {
 
     // Reference exploration#the-clock-of-a-worker: The jumps of the clock can fail a correct application. Other
     // processes, calls through reflection and native code still read the real clock. The clock can also jump while an
-    // answer over UDP is on its way, or while another process pauses in the middle of an answer. You can get a wrong
-    // bug report from this only if [the run that shows the bug](#the-run-that-shows-a-bug) must skip time too.
+    // answer over UDP is on its way, or while another process pauses in the middle of an answer. So the testkit usually
+    // [repeats a bug with the real clock](#the-run-that-shows-a-bug) before it reports the bug. A jump can cause a
+    // wrong report only if this last run must skip time too.
     /** {@return the real time until the next look} */
     private long look() {
         Standstill standstill = new Standstill();

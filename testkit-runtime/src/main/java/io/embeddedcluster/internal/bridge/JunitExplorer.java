@@ -28,15 +28,16 @@ public interface JunitExplorer {
     /** {@return the names of the settings of explorations} */
     Set<String> settings();
 
-    // Reference exploration#the-setup-of-an-explored-test: With `@ExploreTest`, each worker usually calls your
-    // `@BeforeAll` method only once, for all its runs. It calls `@BeforeAll` before each run if the class has
-    // `Lifecycle.PER_CLASS`. It also does so if the testkit [injects the cluster](../junit.md#parameters-and-fields)
-    // into a static field, or into a parameter of `@BeforeAll`.
+    // Reference exploration#the-setup-of-an-explored-test: An `@ExploreTest` runs in extra JVMs, the *workers*. Each
+    // worker usually calls your `@BeforeAll` method only once, for all its runs. It calls `@BeforeAll` before each run
+    // if the class has `Lifecycle.PER_CLASS`. It also does so if the testkit [injects the
+    // cluster](../junit.md#parameters-and-fields) into a static field, or into a parameter of `@BeforeAll`.
     // Reference exploration#the-setup-of-an-explored-test: If the class of an `@ExploreTest` has an `@AfterAll` method,
-    // and you have set `embeddedcluster.explore.workers`, each run calls both `@BeforeAll` and `@AfterAll`.
+    // the test runs in [extra JVMs](#slower-modes) only if you set `embeddedcluster.explore.workers`. Each run then
+    // calls both `@BeforeAll` and `@AfterAll`.
     // Reference exploration#the-setup-of-an-explored-test: If an exploration runs in the JVM of your test instead of in
-    // workers, its runs follow one another. To run them side by side, add `@Execution(CONCURRENT)`. This has no effect
-    // on a Spring test.
+    // [extra JVMs](#slower-modes), its runs follow one another. To run them side by side, add `@Execution(CONCURRENT)`.
+    // This has no effect on a Spring test.
     /** Explores a test template. Each run in the test's own JVM is one of the invocations. */
     Stream<TestTemplateInvocationContext> invocations(ExtensionContext template, Attributes attributes);
 
@@ -70,9 +71,10 @@ public interface JunitExplorer {
     // extend](#the-hold), as with `Thread.join` | The wait can end before your application has recovered from a fault.
     // You can then get a false bug report: if the test closes the application too early, or if the application needs
     // many seconds to report an error
-    // Reference exploration#waits-that-cause-trouble: your test must see a passing state, such as "in progress" | After
-    // a fault, an exploration extends the waits of a test until the application has finished, so this test would miss
-    // its state and fail. The testkit then extends only the last wait of the test, or no wait, and its summary says so
+    // Reference exploration#waits-that-cause-trouble: your test must see a temporary state, such as "in progress" |
+    // After a fault, an exploration extends the waits of a test until the application has finished, so this test would
+    // miss its state and fail. The testkit then extends only the last wait of the test, or no wait, and its summary
+    // says so
     // Reference exploration#waits-that-cause-trouble: your application lies in the test sources, and runs on the thread
     // of the test | An exploration cannot distinguish the waits of the application from the waits of the test. So after
     // a fault, it extends both
@@ -80,11 +82,12 @@ public interface JunitExplorer {
     void proceed(Invocation<Void> method, ExtensionContext test) throws Throwable;
 
     // Reference exploration#waits-that-cause-trouble: a run fails with a timeout of your application, of an HTTP client
-    // or of `assertTimeoutPreemptively` | If the exploration skips idle time, as it usually does, it reports no bug for
-    // this failure. It lists the run as [not judged](../explore-results.md#not-judged)
-    // Reference exploration#waits-that-cause-trouble: your test has JUnit's `@Timeout` | It has no effect in the
-    // workers, whose clocks skip idle time. Instead, the testkit ends a test that still waits after about five minutes
-    // on such a clock. A slow test, and a test with a [long fault](faults-by-name.md#long-faults), get more time
+    // or of `assertTimeoutPreemptively` | An exploration usually moves the clock forward while all threads wait. In
+    // this mode, it reports no bug for the timeout, and lists the run as [not judged](../explore-results.md#not-judged)
+    // Reference exploration#waits-that-cause-trouble: your test has JUnit's `@Timeout` | `@Timeout` has no effect in
+    // the [extra JVMs](#slower-modes) that run the test and skip idle time. Instead, the testkit ends a test that still
+    // waits after about five minutes, including the skipped time. A slow test, and a test with a [long
+    // fault](faults-by-name.md#long-faults), get more time
     /** Ends the run of a test, if the test has an open run. Returns the exception with which the run must end. */
     Optional<Throwable> finishRun(ExtensionContext test, Optional<Throwable> failure);
 

@@ -135,9 +135,6 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     // Reference exploration#whose-call-it-is: If the stack trace has no class of your project, because a framework or a
     // reactive stream makes the call, the call belongs to the application. The exception is a message that the test has
     // probably sent as its input.
-    // Reference exploration#whose-call-it-is: In a build with several modules, a module can be a part of the
-    // application or a helper of the tests. The testkit decides this from [the layout of your build and the scopes of
-    // its dependencies](#modules).
     private Caller decide(Occurrence call, Optional<Caller> noted) {
         return switch (call.role()) {
             case SENDS -> ofSend(call, noted);
@@ -172,9 +169,9 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     }
 
     // Reference exploration#whose-call-it-is: If the stack trace does not show whether the test or the application has
-    // sent a message, the testkit must guess. It takes the message for input of the test if the sending thread never
-    // consumes messages, and if one of three signs is present: the testkit has injected the sending client into the
-    // test, the test has used this client before, or no consumer has received a message yet.
+    // sent a message, the testkit must guess. It takes the message for input of the test if two conditions hold. First,
+    // the sending thread never consumes messages. Second, one of these signs is present: the testkit has injected the
+    // sending client into the test, the test has used this client before, or no consumer has received a message yet.
     private Caller ofSend(Occurrence send, Optional<Caller> noted) {
         sendingApis.add(send.request().api());
         Caller caller = doesTestWork

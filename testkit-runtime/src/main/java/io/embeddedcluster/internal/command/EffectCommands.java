@@ -22,19 +22,23 @@ final class EffectCommands {
     }
 
     void addTo(CommandTable commands) {
-        // Reference programs#checks-and-reports: `effect <list> <name>` | reports an [effect](../checks.md#effects) of
-        // the application. The name is the rest of the line
+        // Reference programs#checks-and-reports: `effect <list> <name>` | records that your application has done a
+        // piece of work (an [effect](../checks.md#effects)). For example, `effect shipped order-7` adds `order-7` to a
+        // list named `shipped`, which `check-effects` can check. `<name>` may contain spaces
         commands.askWithText(LinePort.EFFECT_USAGE, 2, words -> {
             world.effects(words.get(0)).add(words.get(1));
             return "";
         });
-        // Reference programs#checks-and-reports: `effects <list>` | the number of effects in the list
+        // Reference programs#checks-and-reports: `effects <list>` | answers how many entries the command `effect` has
+        // added to this list
         commands.ask(
                 "effects <list>",
                 1,
                 words -> Long.toString(world.effects(words.get(0)).count()));
         // Reference programs#checks-and-reports: `check-effects <list> once\|at-least-once\|in-order <topic>... \|
-        // <queue>... \| effects=<list>` | an error unless each record, job or other effect has had its effect
+        // <queue>... \| effects=<list>` | compares the [work that your application has reported](#effects-of-a-process)
+        // with the messages of topics or queues, or with another list. For example, `check-effects shipped once orders`
+        // fails unless each record of `orders` is in the list `shipped` exactly once
         commands.askWithMore(
                 CHECK,
                 3,

@@ -74,7 +74,7 @@ final class ExploreOptions {
     private @Nullable String fail;
 
     // Reference programs#explorations: [servers that do not belong to the test](exploration.md#your-own-stores) | You
-    // need not name the servers behind `--link` and `--sql` in `--outside`
+    // allow such servers with `--outside`. A server that you pass to `--link` or `--sql` is allowed already
     @Option(
             names = "--outside",
             paramLabel = "<host:port,...>",
@@ -89,8 +89,8 @@ final class ExploreOptions {
             description = "File with accepted bugs; " + Explorer.ACCEPTED_FINDS + " by default, if it exists.")
     private @Nullable Path accepted;
 
-    // Reference programs#explorations: `--parallel` | This option has no effect if `--sql` adds a database. The run
-    // that reports a bug always takes place alone
+    // Reference programs#explorations: `--parallel` | It lets several runs work at once, unless `--sql` adds a
+    // database. The run from which the testkit writes a bug report always takes place alone
     @Option(
             names = "--parallel",
             paramLabel = "<n>",

@@ -26,13 +26,14 @@ final class HistoryCommands {
                 words -> Json.of(world.journal().last(JOURNAL_ENTRIES).stream()
                         .map(HistoryCommands::withoutSecrets)
                         .toList()));
-        // Reference programs#checks-and-reports: `check` | an error if the cluster has broken a promise, or if no
-        // client has written
+        // Reference programs#checks-and-reports: `check` | answers with an error if the servers have broken one of
+        // their guarantees, or if no client has written
         commands.ask("check", 0, words -> world.check().summary());
-        // Reference programs#checks-and-reports: `check-strictly` | also an error for losses and duplicates that the
-        // system allows. Needs `--history`
+        // Reference programs#checks-and-reports: `check-strictly` | like `check`, but also fails for losses and
+        // duplicates that the system allows. Needs `--history`
         commands.ask("check-strictly", 0, words -> checkStrictly());
-        // Reference programs#checks-and-reports: `findings` | JSON: what the history shows. Needs `--history`
+        // Reference programs#checks-and-reports: `findings` | JSON: the problems that the [recorded
+        // requests](../checks.md#histories) show, such as a lost record. Needs `--history`
         commands.ask("findings", 0, words -> Json.of(history().findings()));
         // Reference programs#checks-and-reports: `report <file>` | writes a picture of the run as one HTML file, and
         // answers with its path

@@ -40,8 +40,8 @@ public final class MergeCommand implements Callable<Integer> {
     private @Nullable CommandSpec spec;
 
     // Reference programs#explorations: `merge`, which joins the results of the jobs that ran with `--shard` | It exits
-    // with 1 if there is a bug, if the result of a job is missing or repeated, or if no run with a fault could be
-    // judged. It demands such a run for each test command, for each `@ExploreTest`, and for the build as a whole
+    // with 1 if there is a bug, or if the result of a job is missing or repeated. It also exits with 1 if a test
+    // command, an `@ExploreTest` or the whole build has no [judged](../explore-results.md#not-judged) run with a fault
     @Override
     public Integer call() throws IOException {
 

@@ -31,8 +31,8 @@ final class NetworkFaultCommands {
                 "link <name> <host:port>",
                 2,
                 words -> world.link(words.get(0), words.get(1)).address());
-        // Reference programs#network-faults: `split <node>... \| <node>...` | no data passes between the two groups.
-        // `client` can be in a group
+        // Reference programs#network-faults: `split <node>... \| <node>...` | no data passes between the two groups. To
+        // put the clients into a group, write `client`
         commands.askWithMore("split <node>... | <node>...", 3, this::split);
         // Reference programs#network-faults: `isolate <node>` | no data passes between this node and all other nodes
         onNode(commands, "isolate", ClusterFaults::isolate);
@@ -52,11 +52,12 @@ final class NetworkFaultCommands {
         // Reference programs#network-faults: `silence <link>` | the open connections fall silent, and new connections
         // work
         onLink(commands, "silence", LinkFaults::silence);
-        // Reference programs#network-faults: `reset-sender <link>` | only the end before the arrow gets a reset
+        // Reference programs#network-faults: `reset-sender <link>` | resets the open connections only at the sender:
+        // with `client->broker-1`, the broker notices nothing
         onLink(commands, "reset-sender", LinkFaults::resetSender);
         // Reference programs#network-faults: `latency <link> <time>` | all data arrives late
         onLink(commands, "latency", "<time>", (link, word) -> link.latency(Quantities.time(word)));
-        // Reference programs#network-faults: `bandwidth <link> <bytes-per-second>` | the link is slow
+        // Reference programs#network-faults: `bandwidth <link> <bytes-per-second>` | limits the link to this speed
         onLink(
                 commands,
                 "bandwidth",

@@ -28,7 +28,7 @@ final class NodeCommands {
         // Reference programs#nodes: `vanish <node>` | ends the node as a power loss does, but its connections stay open
         // and silent
         onNode(commands, "vanish", ClusterNode::vanish);
-        // Reference programs#nodes: `shutdown <node>` | stops the node in order
+        // Reference programs#nodes: `shutdown <node>` | stops the node gracefully
         onNode(commands, "shutdown", ClusterNode::shutdown);
         // Reference programs#nodes: `start <node>` | starts a stopped node
         onNodeOrZone(commands, "start", ClusterNode::start, Zone::start);

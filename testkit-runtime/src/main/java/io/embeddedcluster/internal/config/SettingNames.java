@@ -52,8 +52,8 @@ public final class SettingNames {
             "embeddedcluster.dropIn.ignore",
             // Reference settings#settings: `embeddedcluster.dropIn.links` | whether the testkit puts a proxy in front
             // of [brokers that run in Docker](drop-in.md#links-to-brokers-in-docker), so that it can inject faults. By
-            // default, it does so with `embeddedcluster.explore=true`, and for a Redis or Valkey container that stays
-            // in Docker only because of its release
+            // default, it does so in a build with `embeddedcluster.explore=true`. A Redis or Valkey container also gets
+            // a proxy by default, if only its version keeps the testkit from replacing it
             "embeddedcluster.dropIn.links",
             // Reference settings#settings: `embeddedcluster.engine`, `embeddedredis.engine`, `embeddedrabbit.engine` |
             // runs the tests on real servers instead of the testkit's servers. See the values for

@@ -103,9 +103,10 @@ public final class UnfiredFaults {
         return entry.thread().equals(Thread.currentThread());
     }
 
-    // Reference faults-by-name#faults-by-name: If a script of a stand-alone program injects a fault that never fires,
-    // the program prints a line on the standard error stream when it ends. With `--fail-on-error`, it exits with 1. To
-    // accept such a fault, send the command `faults`, which corresponds to a call of `timesFired()`.
+    // Reference faults-by-name#faults-by-name: If a script of a [stand-alone program](programs.md) injects a fault that
+    // never fires, the program prints a line on the standard error stream when it ends. With `--fail-on-error`, it
+    // exits with 1. To avoid both, let the script send the command `faults`, which asks how often each fault has fired.
+    // Like `timesFired()` in Java, this turns the check off.
     /** Takes all complaints, unless a test runs: its end takes them, and knows whether the test has failed already. */
     public List<String> takeUnlessTestRuns() {
         synchronized (this) {

@@ -11,8 +11,10 @@ import java.util.Optional;
 /** One request and its answer. The rules of the edge decide at the head of the answer, so a stream of events passes as it comes. */
 final class Exchange {
 
-    // Reference http#what-the-link-changes: The stub sees another client port. If a client closes its connection before
-    // it has the answer to a write, such as a `POST`, the stub notices this up to 10 s later.
+    // Reference http#what-the-link-changes: The stub sees the proxy's port as the remote port, and not the client's
+    // port.
+    // Reference http#what-the-link-changes: If a client disconnects before it has the answer to a write, such as a
+    // `POST`, the proxy keeps its connection to the stub open for up to 10 s.
     /** The stub gets this time to finish an answer whose client has gone, because a repeat may need the answer. */
     private static final Duration FINISH_LIMIT = Duration.ofSeconds(10);
 

@@ -116,9 +116,9 @@ final class HttpAdapter extends SystemAdapter {
     // Reference http#results: An exploration looks for lost and doubled HTTP writes. It
     // [compares](reports.md#the-difference-of-the-data) the writes that the stub has handled after a fault with its
     // writes in the runs without faults. A report lists their bodies under a name such as `endpoint POST /payments`.
-    // Reference http#results: The testkit does not know which requests your test verifies at its stub. So if an
-    // operation of your application fails and leaves out only an HTTP request, the exploration does not report the
-    // operation as [`HALF DONE`](exploration.md#the-answer-of-a-call).
+    // Reference http#results: The testkit does not know which requests your test verifies at its stub. So if a failed
+    // operation of your application has done all its work except an HTTP request, the exploration does not report [the
+    // bug `HALF DONE`](exploration.md#the-answer-of-a-call).
     // Reference http#results: If a read fails, your application may go on with a [fallback
     // value](exploration.md#a-fallback), such as a default price. This is no bug, although your test may fail. But the
     // exploration recognizes a fallback only if it changes the stored data, or the answer that the test gets. Otherwise

@@ -96,8 +96,8 @@ public final class HttpStub {
         return log;
     }
 
-    // Reference http#calls-without-faults: No fault hits the test's own calls to a stub, or any call to `/__admin` and
-    // `/mockserver`.
+    // Reference http#calls-without-faults: No fault hits the test's own calls to a stub, or the admin APIs of WireMock
+    // (`/__admin`) and MockServer (`/mockserver`).
     // Reference http#calls-without-faults: If the test calls a stub with Spring's `WebClient`, the testkit mistakes
     // this call for a call of the application, and can inject a fault into it. The reason is that the stack trace of a
     // reactive stream does not show the caller.

@@ -36,8 +36,9 @@ final class IncomingRequest {
     private final HttpReader reader = HttpReader.ofRequest(this::keepIfChunked);
     private boolean hasGotContinue;
 
-    // Reference http#calls-without-faults: TLS, HTTP/2, WebSockets and [very large requests](limits.md#http-links) pass
-    // through the proxy, but no fault can hit their single requests. The summary of the exploration names this traffic.
+    // Reference http#calls-without-faults: The proxy forwards TLS, HTTP/2, WebSockets and [very large
+    // requests](limits.md#http-links) as raw bytes, so it cannot inject a fault into an individual request. The summary
+    // of the exploration names this traffic.
     /** Takes the bytes of this request, and returns why the connection must pass as bytes from now on, if it must. */
     Optional<String> read(WaitingBytes unread) {
         byte first = unread.waiting().get();

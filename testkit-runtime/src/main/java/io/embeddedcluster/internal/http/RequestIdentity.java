@@ -33,8 +33,8 @@ public record RequestIdentity(String request, Optional<String> key, String sende
     private static final int MOST_SEARCHED_BYTES = 1 << 20;
 
     // Reference http#idempotency-keys: The proxy looks for an idempotency key in the headers, in the query, and in [the
-    // beginning of the body](limits.md#http-links). It recognizes a key by its name, which must end with
-    // `Idempotency-Key`, `idempotency_token`, `idempotenceId` or a mix of these words.
+    // beginning of the body](limits.md#http-links). It recognizes a key by its name, which must end with `idempotency`
+    // or `idempotence`, followed by `key`, `token` or `id`, as in `X-Idempotency-Key`.
     private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
 
     // Reference http#idempotency-keys: A parameter or a field is also a key if its name ends with `requestToken`,
@@ -81,9 +81,9 @@ public record RequestIdentity(String request, Optional<String> key, String sende
                 boundary.find() ? BodyText.without(body, boundary.group(1)) : text);
     }
 
-    // Reference http#idempotency-keys: The proxy does not recognize a key with another name, or a `POST` that only
-    // reads. So if your client repeats such a request, the stub sees it twice. If the real service tolerates this
-    // repeat, let your test allow it, as with WireMock's `moreThanOrExactly(1)`.
+    // Reference http#idempotency-keys: The proxy recognizes only the usual names of idempotency keys, and cannot know
+    // that a `POST` only reads. So if your client repeats a `POST` without a recognized key, the stub sees it twice. If
+    // the real service tolerates this repeat, let your test allow it, as with WireMock's `moreThanOrExactly(1)`.
     private static Optional<String> key(HttpHead head, ByteBuffer body, String contents) {
         Stream<String> inHeaders = head.headers().entrySet().stream()
                 .filter(header -> KEY_IN_HEADER.matcher(header.getKey()).matches())

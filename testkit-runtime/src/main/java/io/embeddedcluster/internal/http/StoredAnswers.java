@@ -79,10 +79,11 @@ final class StoredAnswers {
     }
 
     // Reference http#repeated-requests: Some applications send the same successful write twice even without a fault,
-    // and their tests expect both calls at the stub. An exploration notices this in its runs without faults. For such a
-    // write, the proxy answers a repeat only if a fault has lost the first answer.
-    // Reference http#repeated-requests: A proxy that you have added with `world.httpLink` always answers the repeat of
-    // a successful idempotent write, even if your application also repeats this write without a fault.
+    // and their tests expect both calls at the stub. An exploration notices this in its runs without faults. The proxy
+    // then passes the second write on to the stub, unless a fault has lost the first answer.
+    // Reference http#repeated-requests: A proxy that you have added with `world.httpLink` keeps each repeat of a
+    // successful idempotent write from the stub, and answers it itself. It does so even if your application repeats
+    // this write without a fault.
     private boolean countsRepeat(HttpCall call) {
         if (repeatedMoments.size() < MOST_ANSWERS) {
             repeatedMoments.add(call.moment());

@@ -20,10 +20,11 @@ public interface CallerSource {
     // Redis commands, for calls of the application, and injects faults into them. The same happens to a test helper,
     // such as a fake payment service. You can then get a wrong bug report | make these calls in `@BeforeEach`
     // Reference exploration#calls-on-the-wrong-side: the test and the application send to the same topic or queue at
-    // the same time | The testkit injects no fault into either message, so it can miss a bug | none
+    // the same time | The testkit spares the application's message as well as the test's message, so it can miss a bug
+    // | none
     // Reference exploration#calls-on-the-wrong-side: the test and the application both consume the same topic | If the
-    // application uses Kafka Streams, Spring Cloud Stream or `topicPattern`, its consumer may get no faults, so the
-    // testkit can miss a bug | none
+    // application consumes with Kafka Streams, Spring Cloud Stream or a listener with `topicPattern`, the testkit may
+    // take this consumer for the test's. The consumer then gets no faults, so a bug can stay hidden | none
     // Reference exploration#whose-call-it-is: If the test [starts the application through the
     // testkit](../faults.md#kill-your-application), only the requests of this application get faults.
     // Reference exploration#whose-call-it-is: An outage or a restart breaks the connections of all clients. If the

@@ -21,8 +21,9 @@ import java.util.function.Predicate;
 record CutOffClient(Predicate<EdgeRequest> isOfClient, HeldRequests held) implements RequestRule {
 
     // Reference faults-by-name#long-faults: `outage-of-client` | one client cannot reach the servers for 90 s, while
-    // all other clients go on working. The client is an instance of your application, or else all connections with one
-    // session or client id, or else a single connection
+    // all other clients go on working. If the testkit has started the sender of the request, the fault cuts off this
+    // whole copy of your application. Otherwise it cuts off all connections with the request's session or client id,
+    // or, without either, a single connection
     static FaultType faultType(Moments moments, ClusterParts member) {
         return FaultType.before(
                         "outage-of-client",

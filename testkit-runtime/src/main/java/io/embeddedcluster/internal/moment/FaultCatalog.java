@@ -44,9 +44,10 @@ public final class FaultCatalog {
 
     private FaultCatalog() {}
 
-    // Reference faults-by-name#faults-of-requests-and-servers: With real RabbitMQ nodes, you can use only the faults of
-    // this page, except `lose-leader-for-long`. With real Kafka, you cannot use `end-locks`, which takes records away
-    // from a member of a share group.
+    // Reference faults-by-name#faults-of-requests-and-servers: If your test runs on real RabbitMQ nodes, you can use
+    // the faults of this page, except `lose-leader-for-long`. You cannot use [RabbitMQ's own
+    // faults](rabbitmq.md#faults-by-name) there. On real Kafka brokers, you cannot use the fault `end-locks`, which
+    // takes records away from a member of a share group.
     /** {@return the faults at the requests to one member} */
     static List<FaultType> ofRequests(Moments moments, ClusterParts member) {
         Set<Capability> capabilities = member.engine().capabilities();
@@ -94,8 +95,8 @@ public final class FaultCatalog {
     // until it has learned of the new group member
     // Reference faults-by-name#faults-of-instances: at an effect | `restart-instance` | the instance shuts down
     // normally, and starts again
-    // Reference faults-by-name#faults-of-instances: at an effect | `add-instances` | as with `add-instance`, but the
-    // new instance stops again, and this happens twice
+    // Reference faults-by-name#faults-of-instances: at an effect | `add-instances` | one more instance starts, works,
+    // and shuts down. This happens twice in a row
     // Reference faults-by-name#faults-of-instances: at an effect | `restart-instances` | all instances shut down
     // normally and start again, one after the other
     // Reference faults-by-name#faults-of-instances: A test with ZeroMQ cannot use `add-instance` or `add-instances`,
@@ -139,9 +140,10 @@ public final class FaultCatalog {
     // request, but the connection is reset before the client gets the answer
     // Reference faults-by-name#faults-of-requests-and-servers: at any request | `close-after` | the server handles the
     // request, and then closes the connection normally, without an answer
-    // Reference faults-by-name#faults-of-requests-and-servers: at any request | `late-answer`, `very-late-answer` | the
-    // answer is 0.5 s late, or 5 s with `very-late-answer`. If the client closes its connection meanwhile,
-    // `very-late-answer` ends early with Kafka, ZooKeeper, Redis, and services behind the testkit's proxy
+    // Reference faults-by-name#faults-of-requests-and-servers: at any request | `late-answer`, `very-late-answer` |
+    // `late-answer` delays the answer by 0.5 s, and `very-late-answer` by 5 s. The delay of 5 s ends early if the
+    // client closes its connection. This early end works with Kafka, ZooKeeper, Redis, and services behind the
+    // testkit's proxy
     // Reference faults-by-name#faults-of-requests-and-servers: when a server delivers a message | `lose-message`,
     // `late-message` | With `lose-message`, the connection is reset, and the client does not get the message. With
     // `late-message`, the message is 0.5 s late

@@ -195,9 +195,9 @@ public record Occurrence(
                 : subjects().stream().map(this::stepName).distinct().toList();
     }
 
-    // Reference faults-by-name#names-of-moments: If the name of a topic, key or client is random in a way that the
-    // table does not cover, the testkit leaves it out of the moment's name. For example, the moment `PRODUCE`, without
-    // a topic, stands for the writes to all topics.
+    // Reference faults-by-name#names-of-moments: If the name of a topic, key or client changes from run to run even
+    // after these replacements, the testkit leaves it out of the moment's name. For example, the moment `PRODUCE`,
+    // without a topic, stands for the writes to all topics.
     /** {@return the name of the moment with any subject} */
     public String wideName() {
         return request.api() + actor();
@@ -217,8 +217,9 @@ public record Occurrence(
     // method can handle an error differently. So if two to six methods make this write, an exploration tries its faults
     // on each method separately. The name of the moment then ends with the method, as in `UPDATE jobs in Worker.book`.
     // This does not work for sends to Kafka, because a producer joins the records of all methods in one request.
-    // Reference faults-by-name#moments: A name without a method, such as `UPDATE jobs`, selects the requests of all
-    // methods. This also works in `accepted-finds.txt`.
+    // Reference faults-by-name#moments: The name of a moment can end with the calling method, as in `UPDATE jobs in
+    // Worker.book`. Write only `UPDATE jobs` to select this request from all methods. This also works in
+    // [`accepted-finds.txt`](formats.md#accepted-findstxt).
     /** {@return whether a moment with this name stands for this occurrence} */
     public boolean isOf(String moment) {
         return moment.startsWith(request.api())

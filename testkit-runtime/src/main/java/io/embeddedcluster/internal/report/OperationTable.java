@@ -21,7 +21,8 @@ record OperationTable(List<String> names, List<Long> numbers, List<String> detai
     // Reference reports#size-limits-of-the-pages: the rows (lanes) of the timeline | Only the 100 busiest clients have
     // a row of their own. Clients with the same id share a row. So do all connections without a client id that go to
     // one node, such as the connections of a pool.
-    // Reference reports#size-limits-of-the-pages: colors | Only 14 kinds of operations have their own color.
+    // Reference reports#size-limits-of-the-pages: the colors of the timeline | Only 14 kinds of client operations have
+    // their own color.
     static OperationTable of(List<Operation> operations) {
         Map<String, Long> indexes = new LinkedHashMap<>();
         List<Long> numbers = new ArrayList<>();

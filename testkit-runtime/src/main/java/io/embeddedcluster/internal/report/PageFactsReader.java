@@ -26,9 +26,9 @@ final class PageFactsReader {
     static final int MAX_OPERATIONS = 200_000;
 
     // Reference reports#size-limits-of-the-pages: the details of one fault, on the page of an exploration | The page
-    // keeps one run with this fault: its timeline, with at most 3,000 client operations and 3,000 cluster events around
-    // the fault. If the test has passed, the page shows neither the problems that the history has found nor the tab
-    // "Story".
+    // keeps the timeline of one run with this fault, with at most 3,000 client operations and 3,000 cluster events
+    // around the fault. Only a failed run also shows [problems in the recorded requests](../checks.md#histories), and
+    // [the tab "Story"](#the-page-of-a-run).
     /** The page of an exploration has many runs. So it has only this many operations and entries of each run with faults. */
     static final int MAX_OF_A_CASE = 3_000;
 
@@ -67,8 +67,8 @@ final class PageFactsReader {
                 hasPassed ? List.of() : orElse("The findings", () -> findingsSince(beginMicros), List.of());
         List<Lane> nodes = NodeLanes.of(orElse("The nodes", timeline::nodeNames, List.of()), journal, endMicros);
         // Reference reports#marks-of-the-timeline: "1 fault, then 2 disturbances" in the header | After the injected
-        // fault, two more things went wrong, such as a node that went down. The page cannot know whether they are parts
-        // of the first fault, or further faults
+        // fault, two more things went wrong, such as a node that went down. The testkit cannot know whether the
+        // injected fault has caused them, or whether they are separate faults
         List<Span> faults = FaultSpans.of(journal, nodes, endMicros, timeline::microsOf);
         long middleMicros = LongStream.concat(
                         faults.stream()
@@ -114,8 +114,8 @@ final class PageFactsReader {
 
     // Reference reports#marks-of-the-timeline: a number in a circle | a [finding](../checks.md#histories): a problem
     // that the recorded requests of the clients show, such as a record that was delivered twice
-    // Reference reports#marks-of-the-timeline: a letter in a circle | an event that has caused the problem whose
-    // numbered circle you have selected
+    // Reference reports#marks-of-the-timeline: a letter in a circle | a cause of a problem. The page marks each problem
+    // with a numbered circle. If you select this circle, letters mark the events that have caused the problem
     /** Earlier findings belong to other tests of the cluster. */
     private List<Finding> findingsSince(long beginMicros) {
         return timeline.findings().stream()

@@ -45,9 +45,9 @@ public interface Timeline {
     List<Finding> findings();
 
     // Reference reports#size-limits-of-the-pages: the path of a lost or doubled message, in the tab "Story" | The tab
-    // can show this path only for the first 1,000 messages of a cluster. It cannot show the path of a Kafka record in a
-    // lost batch of more than 1 KiB. With real Kafka or Redis servers, the tab shows only the [effects that your
-    // application has reported](../checks.md#effects).
+    // can show this path only for the first 1,000 messages of a cluster. If a Kafka batch of more than 1 KiB gets lost,
+    // the tab cannot show the path of its records. With real Kafka or Redis servers, the tab shows only the [effects
+    // that your application has reported](../checks.md#effects).
     /** {@return the ways of the messages through the topics and queues} */
     default List<MessageStory> stories() {
         return List.of();

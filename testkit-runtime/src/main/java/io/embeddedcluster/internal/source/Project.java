@@ -148,9 +148,9 @@ final class Project {
         return isOwn ? Role.APPLICATION : ofOtherModule(output);
     }
 
-    // Reference exploration#modules: A module that contains only tests often gives all its dependencies the scope
-    // `test`, even the application. So in such a module, the testkit treats a dependency with the scope `test` as a
-    // helper only if another module of your project has a scope such as `compile`.
+    // Reference exploration#modules: A module that contains only tests often gives the scope `test` to all its
+    // dependencies, even to the application. So this scope alone does not mark a helper there. It marks a helper only
+    // if the module also depends on another module of your project with a scope such as `compile`.
     /** A module that has only tests often gives the application and its helpers the same scope. */
     private Role ofOtherModule(Output output) {
         if (scopes == null) {
@@ -172,8 +172,8 @@ final class Project {
     }
 
     // Reference exploration#a-module-on-the-wrong-side: it treats a part of your application as a test helper | The
-    // calls of this module get no faults, so a bug there stays hidden. Only the beans of a `@SpringBootApplication`
-    // still get faults | give the module the scope `compile` or `runtime`, or use `implementation` in Gradle
+    // calls of this module get no faults, so a bug there stays hidden. If the module has your `@SpringBootApplication`,
+    // its beans still get faults | give the module the scope `compile` or `runtime`, or use `implementation` in Gradle
     // Reference exploration#a-module-on-the-wrong-side: it treats a test helper as a part of your application | A fault
     // can lose the input that the helper sends, and you get a wrong bug report | give the helper the scope `test`, and
     // the application a scope such as `compile`. Or move the helper into test fixtures or a `test-jar`

@@ -158,8 +158,8 @@ public final class Secrets {
                 : name + "=" + value;
     }
 
-    // Reference reports#secrets: Only the output changes. When the testkit compares two requests, it still uses their
-    // real values.
+    // Reference reports#secrets: The testkit hides secrets only in its output. When it compares two requests, it still
+    // uses their real values.
     // Reference reports#secrets: The testkit hides nothing in the values that it returns to your test, such as a record
     // that the test reads. Outside of an exploration, it also does not change what your test prints, or the messages of
     // your assertions.

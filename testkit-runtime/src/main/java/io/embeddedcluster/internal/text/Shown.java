@@ -48,8 +48,8 @@ public final class Shown {
         return withoutCommands(IN_LINE, Secrets.hide(value));
     }
 
-    // Reference reports#secrets: The testkit also hides secrets in the log and the exceptions of your application, if
-    // it quotes them or writes them into a file.
+    // Reference reports#secrets: The testkit also hides secrets in the log and the exceptions of your application,
+    // whenever it copies these texts into a report or a file.
     /** {@return the log or the failure of an application, with its line breaks, and without its colors} */
     public static String output(String output) {
         return withoutCommands(IN_LINES, Secrets.hide(COLOR.matcher(output).replaceAll("")));
@@ -63,8 +63,9 @@ public final class Shown {
         return isPlain ? text : unwanted.matcher(text).replaceAll("?");
     }
 
-    // Reference reports#names: You can still copy the Java code from a bug report, and the suggested line for
-    // `accepted-finds.txt`. Both work even if they contain `?` or `[hidden]`.
+    // Reference reports#names: A bug report suggests Java code that repeats the fault, and a line that [accepts the
+    // bug](../explore-results.md#accept-a-bug). You can copy both, and they work even if they contain `?` or
+    // `[hidden]`.
     /** {@return a literal of Java with exactly this text} It has escapes instead of question marks, and hides nothing. */
     public static String literal(String text) {
         return '"'

@@ -87,8 +87,9 @@ final class ClusterRoute implements Route {
                     : links.onSomeConnections(toxicity).add(toxic).mayNotFire();
         }
 
-        // Reference toxiproxy#toxics: a `timeout` or `limit_data` toxic is changed on a proxy in front of a node of the
-        // testkit | the connections continue | the toxic starts again, and connections that have lost data close
+        // Reference toxiproxy#toxics: you change a `timeout` or `limit_data` toxic, and the proxy's upstream is one of
+        // the testkit's servers | the connections continue | the testkit removes the toxic and adds it again. This
+        // closes each connection on which the toxic has dropped data
         @Override
         public void change(Toxic toxic, double toxicity) {
             remove();

@@ -21,7 +21,7 @@ final class RelayRoute implements Route {
 
     @Override
     public String resolve(String listen, String upstream) {
-        // Reference toxiproxy#the-http-api: an `upstream` that is no address | accepted | refused
+        // Reference toxiproxy#the-http-api: a proxy whose `upstream` is not a valid address | accepted | refused
         Relay.requireUpstream(upstream);
         // Reference toxiproxy#the-http-api: `listen` without a host | all interfaces | only loopback. Write
         // `0.0.0.0:port` for all interfaces

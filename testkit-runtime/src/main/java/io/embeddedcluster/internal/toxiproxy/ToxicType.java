@@ -45,8 +45,8 @@ enum ToxicType {
         }
     },
 
-    // Reference toxiproxy#toxics: a `timeout` with a `toxicity` below 1 is removed | all connections close | the
-    // disturbed connections close
+    // Reference toxiproxy#toxics: a `timeout` with a `toxicity` below 1 is removed | all connections close | only the
+    // connections that the toxic has hit close
     /** Stops all data, and closes the connection after this number of milliseconds. With 0, the connection stays open. */
     TIMEOUT("timeout") {
         @Override

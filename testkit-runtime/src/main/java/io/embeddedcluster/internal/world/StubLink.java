@@ -47,14 +47,13 @@ public final class StubLink {
     // Reference http#stubs-and-clients: Clients | the JDK's `HttpClient` and `HttpURLConnection`, Apache's HttpClient,
     // OkHttp and Reactor Netty, also below a framework
     // Reference http#stubs-and-clients: Traffic | HTTP/1.1 on loopback, to a stub in the JVM of the test
-    // Reference http#stubs-and-clients: The exploration must run in its own JVMs
-    // ([workers](exploration.md#slower-modes)), as it does by default. It uses no workers for an `@ExploreTest` whose
-    // class has an `@AfterAll` method. For such a class, set `embeddedcluster.explore.workers`.
-    // Reference http#stubs-and-clients: Other clients and stubs get no proxy, and the summary of the exploration names
-    // their traffic.
-    // Reference http#stubs-and-clients: For a stub in a container, for another client, or for an exploration without
-    // workers, [call `world.httpLink`](../http.md#in-a-plain-test). With this call, you can also inject [the faults of
-    // the network](../faults.md#network).
+    // Reference http#stubs-and-clients: An exploration adds the proxy only if it runs your test in extra JVMs, called
+    // workers. It does so by default, with [some exceptions](exploration.md#slower-modes).
+    // Reference http#stubs-and-clients: An unsupported client or stub gets no proxy, and so no faults. The summary of
+    // the exploration names its traffic.
+    // Reference http#stubs-and-clients: [Add the proxy yourself with `world.httpLink`](../http.md#in-a-plain-test) if
+    // the stub runs in a container, the client is unsupported, or the exploration runs in the JVM of the test. With
+    // this proxy, you can also inject [the faults of the network](../faults.md#network).
     // Reference http#stubs-and-clients: With `embeddedcluster.explore.time=real`, Reactor Netty can use its native
     // transport, whose connections get no faults. To prevent this, pass `-Dio.netty.transport.noNative=true`.
     /** {@return a link to which the agent leads the connections of an unchanged test} None of its faults draws a random number. */

@@ -26,8 +26,8 @@ final class DiskPolicies {
 
     private DiskPolicies() {}
 
-    // Reference kafka#logs-and-memory: Beyond [the limits](limits.md#kafka), a producer gets KAFKA_STORAGE_ERROR until
-    // some records are deleted. A real broker stops when its disk is full.
+    // Reference kafka#logs-and-memory: If the logs exceed [their share of the heap](limits.md#kafka), a producer gets
+    // KAFKA_STORAGE_ERROR until some records are deleted. A real broker stops when its disk is full.
     /** {@return the space that the brokers of one cluster share} */
     static DiskPolicy ofBrokers() {
         return new DiskPolicy(shareOfHeap(), true);

@@ -127,7 +127,8 @@ final class NodeSpecs {
         return mutualTls == null ? user : mutualTls.principalName(user);
     }
 
-    // Reference kafka#security-and-quotas: The cluster makes the certificates, and trusts no other authority.
+    // Reference kafka#security-and-quotas: The cluster issues all TLS certificates itself, and trusts no other
+    // certificate authority.
     // Reference kafka#security-and-quotas: If a TLS handshake fails, our broker closes the connection after 100 ms. If
     // the client has sent plaintext, the broker closes it at once.
     /** {@return what a port with TLS demands of clients} */

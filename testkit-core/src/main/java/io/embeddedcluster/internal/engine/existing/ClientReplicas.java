@@ -43,8 +43,8 @@ record ClientReplicas(Map<String, String> settings) implements Replicas {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
-    // Reference kafka#the-engine-existing: If `records()` sees no end marker of a transaction within two seconds, it
-    // treats the transaction as open.
+    // Reference kafka#the-engine-existing: When `cluster.records(…)` reads a topic, it waits up to two seconds for a
+    // transaction's commit or abort marker. Without a marker, it treats the transaction as open.
     /** A client cannot distinguish an open transaction from a committed transaction whose markers are on their way. */
     private static final Duration MARKER_LIMIT = Duration.ofSeconds(2);
 

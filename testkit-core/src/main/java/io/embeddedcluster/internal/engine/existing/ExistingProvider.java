@@ -60,8 +60,8 @@ public final class ExistingProvider implements EngineProvider {
         return ExistingEngine.connect(plan, client);
     }
 
-    // Reference kafka#the-engine-existing: The engine does not support faults, restarts, `check()`, `zones`, broker
-    // configs and a cluster with a name.
+    // Reference kafka#the-engine-existing: The engine does not support faults, restarts, `cluster.check()`, broker
+    // configs, or the attributes `zones` and `name` of `@EmbeddedCluster`.
     private static void requireNoConfigs(ClusterPlan plan) {
         if (plan.zones() > 0) {
             throw new IllegalArgumentException("zones: " + plan.zones() + " (expected: none, because engine " + NAME

@@ -28,9 +28,9 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.Node;
 
-// Reference kafka#what-real-brokers-cannot-do: The testkit cannot make a real coordinator time out early. So it removes
-// a member or ends a transaction by sending a `LeaveGroup`, a last heartbeat or an `InitProducerId`. `addMember()`
-// starts a real consumer.
+// Reference kafka#what-real-brokers-cannot-do: The testkit cannot make a real coordinator time out early. So to expel a
+// group member, it sends a `LeaveGroup` or a last heartbeat in the member's name. To end a transaction, it sends an
+// `InitProducerId`. For [the fault `addMember()`](../kafka.md#faults), it starts a real consumer.
 /**
  * Disturbs the groups and transactions of real brokers. A real coordinator cannot let a timeout pass early. So this class sends the requests that
  * cause the same transitions.

@@ -36,16 +36,17 @@ import java.util.stream.Stream;
 /** The engine that runs Apache Kafka in child processes. Threading: any thread but an event loop. */
 final class RealKafkaEngine extends AdminEngine {
 
-    // Reference kafka#the-engine-kafka: The engine supports kills, pauses, zones, restarts with other configs, faults
-    // of links, requests and broker certificates, TLS, PLAIN and SCRAM.
-    // Reference kafka#what-real-brokers-cannot-do: Both engines lack power loss, wiped disks, slow nodes,
-    // upgrades, added nodes, faults of disks and clocks, stale metadata, planted bugs, client certificates, OAuth and
-    // further listeners.
-    // Reference kafka#what-real-brokers-cannot-do: `cluster.journal()` has only the actions and faults of the test, and
-    // no events inside the brokers. There is no [history](../checks.md#histories) of requests.
-    // Reference kafka#what-real-brokers-cannot-do: Real brokers do not report the locks of a share group, so `locks()`,
-    // `lockOf`, `hasStartOffsets()` and `endLocks()` are refused. The lag of a share group is unknown until the first
-    // acknowledgement.
+    // Reference kafka#the-engine-kafka: You can kill and pause servers, restart them with other configs, and disturb
+    // their network, requests and broker certificates. The engine also supports zones, TLS, PLAIN and SCRAM.
+    // Reference kafka#what-real-brokers-cannot-do: Both engines lack these faults: power loss, wiped disks, slow nodes,
+    // faults of disks and clocks, stale metadata, and [deliberate broker bugs](kafka-catalogue.md#planted-bugs). They
+    // also lack upgrades, added nodes, client certificates, OAuth and `extraListeners`.
+    // Reference kafka#what-real-brokers-cannot-do: The event log that `cluster.journal()` returns has only the actions
+    // and faults of the test, and no events inside the brokers. There is no [history](../checks.md#histories) of
+    // requests.
+    // Reference kafka#what-real-brokers-cannot-do: Real brokers do not report the record locks of a share group. So the
+    // testkit's [methods for share groups](../kafka.md#share-groups) `locks()`, `lockOf`, `hasStartOffsets()` and
+    // `endLocks()` throw an exception. The lag of a share group is unknown until the first acknowledgement.
     private static final Set<Capability> ALL_CAPABILITIES = Set.of(
             NodeCapability.KILL,
             NodeCapability.SHUTDOWN,
@@ -153,8 +154,8 @@ final class RealKafkaEngine extends AdminEngine {
         }
     }
 
-    // Reference kafka#what-real-brokers-cannot-do: Both engines refuse `kafkaVersion`, `schemaRegistry`, `observers`,
-    // `quorumConfig` and `brokers = 0`.
+    // Reference kafka#what-real-brokers-cannot-do: Both engines refuse these attributes of `@EmbeddedCluster`:
+    // `kafkaVersion`, `schemaRegistry`, `observers`, `quorumConfig` and `brokers = 0`.
     private static void requireNoZooKeeper(String name, ClusterPlan plan) {
         if (plan.brokers() == 0 || plan.observers() > 0 || !plan.quorumConfig().isEmpty()) {
             throw new IllegalArgumentException("brokers: " + plan.brokers() + ", observers: " + plan.observers()

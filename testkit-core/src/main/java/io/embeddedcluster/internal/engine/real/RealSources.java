@@ -43,7 +43,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 // Reference kafka#what-real-brokers-cannot-do: If a [check of your application's work](../checks.md#effects) fails, it
-// cannot name the cause. If the brokers have lost or deleted a record, the check cannot pass.
+// names the record, but not the cause. If the brokers have lost or deleted a record, the check cannot pass, unless it
+// checks only the order.
 /**
  * Compares effects with the records in the files of real brokers. There is no history, so a finding names the record but no reason.
  *

@@ -135,8 +135,9 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
 
     // Reference kafka#faults-by-name: a write to another system, or an HTTP call | `expel-members` | the coordinator
     // removes all members from the group while your Kafka consumer makes this request. The testkit delays the request
-    // until the other members have joined again, have taken over the partitions, and have worked for 250 ms. So a write
-    // of the former owner arrives after the writes of the new owner. The group needs at least two members
+    // until the other members have joined again, have taken over the partitions, and have worked for 250 ms. So your
+    // consumer's write arrives after the writes of the member that now owns its partition. The group needs at least two
+    // members
     /** The consumer that waits for another system cannot join again, so the other members take its partitions. */
     private void replaceCaller(FaultContext context) {
         List<GroupState> groups = engine.groups().groups().stream()

@@ -111,9 +111,9 @@ record ProduceFaultTypes(KafkaNodes nodes, KafkaEngine engine, Faults faults) {
     }
 
     // Reference kafka#faults-by-name: `PRODUCE` | `lose-last-replica` | all other brokers go down, so the leader
-    // handles the request alone. Then the leader goes down too. If `min.insync.replicas` has let it acknowledge the
-    // records alone, and each partition has several replicas, it goes down by a power loss, which loses unflushed data.
-    // The fault needs several brokers
+    // handles the request alone. Then the testkit kills the leader too. If `min.insync.replicas` lets the leader
+    // acknowledge records alone, and each partition has several replicas, the leader also loses its unflushed data, as
+    // in a power loss. The fault needs several brokers
     /**
      * The leader loses its power only if each partition has other replicas, and if the topic of the request lets the leader alone acknowledge records. The
      * replicas that left a larger minimum ISR are eligible leader replicas.

@@ -22,10 +22,9 @@ record RecordFaultTypes(KafkaEngine engine) {
     private static final Duration UNTIL_RESET = Duration.ofSeconds(1);
 
     // Reference kafka#faults-by-name: `FETCH` | `lose-data`, only if you [ask for it with
-    // `also`](../explore.md#choose-the-faults) | the answer is lost, and retention deletes records before your consumer
-    // has read them: in each fetched topic, all records up to and including the first unread record. The test is
-    // expected to miss these records. So the testkit reports a bug only if the consumer never recovers from
-    // `OFFSET_OUT_OF_RANGE`
+    // `also`](../explore.md#choose-the-faults) | the answer is lost. In each fetched topic, retention then deletes all
+    // records up to and including the first record that your consumer has not read. Even a correct consumer misses this
+    // record. So the testkit reports a bug only if the consumer never recovers from `OFFSET_OUT_OF_RANGE`
     List<FaultType> all() {
         return List.of(
                 FaultType.after(

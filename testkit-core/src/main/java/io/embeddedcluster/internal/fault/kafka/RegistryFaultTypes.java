@@ -30,8 +30,8 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
     // 429, 500, 502, 503 and 504
     // Reference schema-registry#retries-of-the-clients: all later releases | the statuses 408, 429, 500, 502, 503 and
     // 504, and each I/O error
-    // Reference schema-registry#retries-of-the-clients: A release with retries makes three of them by default, within 7
-    // s in all.
+    // Reference schema-registry#retries-of-the-clients: If a release of the client retries, it does so three times by
+    // default, within 7 s in all.
     /** Confluent's clients repeat a failed request for up to seven seconds. */
     private static final Duration BEYOND_RETRIES = Duration.ofSeconds(10);
 
@@ -56,10 +56,10 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
 
     // Reference schema-registry#faults-by-name: `short-outage`, `outage`, `long-outage` | the registry refuses its
     // clients for 0.5 s, 10 s or 150 s. The brokers keep working
-    // Reference schema-registry#explorations: If a new schema version appears in the middle of a batch of records,
-    // Kafka's consumer swallows two errors of the deserializer before your code sees an error. If the registry's client
-    // also retries, an `outage` of 10 s can be over by then. Only `long-outage`, which lasts 150 s, then shows how your
-    // code handles the error.
+    // Reference schema-registry#explorations: Your code may never notice the fault `outage`, which lasts 10 s. If a
+    // record in the middle of a batch needs a new schema, Kafka's consumer hides the first two errors of the
+    // deserializer. If the registry's client also retries, the outage can end before the third error. Only
+    // `long-outage` (150 s) then shows how your code handles the error.
     private FaultType outage(String name, int rank, String words, Duration length) {
         return FaultType.before(name, rank, "{node} was out of reach for " + words, RegistryRequests::isOfRegistry)
                 .decides(new Verdict.Drop())
@@ -105,11 +105,12 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
     // their ids get 40403. Later schemas get new ids
     // Reference schema-registry#explorations: The fault `lose-data` deletes all schemas, so even a correct application
     // can fail its test. The exploration therefore reports a bug only if the application keeps asking for a deleted
-    // schema, and writes and commits nothing meanwhile. So it does not notice a stuck consumer with
-    // `enable.auto.commit=true`, which keeps committing.
-    // Reference schema-registry#explorations: After `lose-data`, the exploration can also miss a stuck consumer that
-    // asks again without any pause. Such a consumer keeps the exploration from [skipping idle
-    // time](exploration.md#slower-modes), so the run can end before it has shown that the consumer is stuck.
+    // schema, and writes and commits nothing meanwhile. A stuck consumer with `enable.auto.commit=true` keeps
+    // committing, so the exploration misses this bug.
+    // Reference schema-registry#explorations: After the fault `lose-data` has deleted all schemas, the exploration can
+    // miss a stuck consumer that asks for its schema again without any pause. Such a consumer keeps the exploration
+    // from [skipping idle time](exploration.md#slower-modes), so the run can end before it has shown that the consumer
+    // is stuck.
     private FaultType loss() {
         return FaultType.before(
                         "lose-data",

@@ -47,9 +47,9 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                         .does(context -> expire(ensemble, context.request().session()))));
         // Reference zookeeper#faults-by-name: a write to another system, an HTTP call, or an effect that the
         // application reports | `expire-sessions` | all ZooKeeper sessions with ephemeral znodes expire, so your
-        // application loses its lock or its leadership in the middle of its work. The testkit delays the request or
-        // effect: first by up to 3 s, so that the clients can learn of the expiry, and then until another client has
-        // taken over and done some work. The fault exists only in a cluster without brokers
+        // application loses its lock or its leadership in the middle of its work. The testkit holds the request or
+        // effect back for up to 3 s, so that the clients can learn of the expiry. It then waits until another client
+        // has taken over and done some work. The fault exists only in a cluster without brokers
         if (!hasBrokers) {
             all.add(FaultType.before("expire-sessions", 3, "the sessions with ephemeral znodes expired", any -> true)
                     .with(FaultType.Trait.AT_OTHER_SYSTEMS)

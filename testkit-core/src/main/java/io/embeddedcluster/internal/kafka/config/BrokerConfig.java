@@ -56,8 +56,8 @@ public final class BrokerConfig implements ConfigReader {
     /** The session timeout of a broker, in milliseconds. After this time without a sign of life, the ensemble declares the broker dead. */
     public static final String ZOOKEEPER_SESSION_TIMEOUT = "zookeeper.session.timeout.ms";
 
-    // Reference kafka#security-and-quotas: `ssl.client.auth` also applies to SASL_SSL, without the prefix of a
-    // listener.
+    // Reference kafka#security-and-quotas: `ssl.client.auth` also applies to a SASL_SSL listener. You need no prefix
+    // `listener.name.sasl_ssl.` for this.
     /** Whether a broker asks its clients for TLS certificates. */
     public static final String CLIENT_AUTH = "ssl.client.auth";
 
@@ -319,8 +319,9 @@ public final class BrokerConfig implements ConfigReader {
         return explicit("replica.selector.class").isPresent();
     }
 
-    // Reference kafka#what-older-releases-do-not-change: From 3.7 to 3.9, `group.coordinator.rebalance.protocols` can
-    // enable the protocol `consumer`, which Kafka allows only with KRaft.
+    // Reference kafka#what-older-releases-do-not-change: With `kafkaVersion` 3.7 to 3.9,
+    // `group.coordinator.rebalance.protocols` can enable the group protocol `consumer`. Real brokers of these releases
+    // allow it only with KRaft.
     /**
      * {@return whether the group coordinator serves a protocol of groups} Before 4.0, a broker serves only the protocols that the user has
      * listed.

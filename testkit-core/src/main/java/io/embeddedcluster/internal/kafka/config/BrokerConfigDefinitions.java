@@ -59,8 +59,8 @@ final class BrokerConfigDefinitions {
         all.add("connection.failed.authentication.delay.ms", ConfigType.INT, "100", atLeast(0));
         all.add("connections.max.idle.ms", ConfigType.LONG, "600000", ConfigRule.NONE);
         // Kafka accepts one login a second on a connection, and a client logs in again after 85 % of this time.
-        // Reference kafka#refused-security-configs: `connections.max.reauth.ms` between 1 and 1,199, with which the
-        // second renewal of a login would fail
+        // Reference kafka#refused-security-configs: `connections.max.reauth.ms` between 1 and 1,199. Kafka accepts only
+        // one login a second on a connection, so the second re-authentication would fail
         all.add("connections.max.reauth.ms", ConfigType.LONG, "0", betweenOr(1200, Integer.MAX_VALUE, 0));
         all.add("controlled.shutdown.enable", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("controller.quota.window.num", ConfigType.INT, "11", atLeast(1));

@@ -250,8 +250,8 @@ public final class KafkaRelease {
     // with ZooKeeper
     // Reference kafka#older-releases-of-kafka: 4.3 | an ACL with a range of addresses matches no client
     // Reference kafka#older-releases-of-kafka: 4.3 | if you add a partition to a topic, a share group starts it at
-    // `share.auto.offset.reset` instead of offset 0. By default, the group so skips the records that were written
-    // before its first fetch
+    // `share.auto.offset.reset` instead of offset 0. So by default, the group skips the records that reached this
+    // partition before its first fetch
     // Reference kafka#older-releases-of-kafka: 4.0 | there are no eligible leader replicas; `segment.bytes` can be as
     // low as 14
     // Reference kafka#older-releases-of-kafka: 3.9 | a new partition gets no replica on a stopped broker, and the

@@ -24,8 +24,8 @@ final class OlderTopicConfigs {
 
     private static final String MAX_LONG = Long.toString(Long.MAX_VALUE);
 
-    // Reference kafka#what-older-releases-do-not-change: From 3.0 to 3.5, DescribeConfigs also shows the three topic
-    // configs of remote storage.
+    // Reference kafka#what-older-releases-do-not-change: With `kafkaVersion` 3.0 to 3.5, DescribeConfigs also shows the
+    // three topic configs of remote storage.
     /** The first release that has each config. */
     private static final Map<String, List<String>> ADDED = Map.of(
             "4.4",

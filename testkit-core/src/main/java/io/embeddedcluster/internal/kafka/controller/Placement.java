@@ -50,9 +50,9 @@ record Placement(MetadataImage image, List<BrokerRegistration> stopped) {
         return replicas;
     }
 
-    // Reference kafka#metadata: If all brokers of a rack are stopped, a new partition gets a replica in this rack only
-    // if it has more replicas than there are other racks. KRaft can put a replica there even if there are enough other
-    // racks.
+    // Reference kafka#metadata: If all brokers of a rack are stopped, our controller avoids this rack for a new
+    // partition. It uses the rack only if the replication factor exceeds the number of other racks. KRaft can use the
+    // rack even if there are enough other racks.
     /** {@return the brokers that can lead, and as many others as the replicas need to lie in different racks and on different brokers} */
     private Collection<BrokerRegistration> candidates(int replicationFactor) {
         Map<Boolean, List<BrokerRegistration>> byEligibility = Stream.concat(

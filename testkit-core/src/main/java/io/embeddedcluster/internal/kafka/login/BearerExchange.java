@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 
-// Reference kafka#security-and-quotas: OAUTHBEARER accepts only the cluster's tokens, for users that exist.
+// Reference kafka#security-and-quotas: An OAUTHBEARER login succeeds only if the cluster itself has issued the token,
+// and the token's user exists.
 /**
  * The mechanism OAUTHBEARER: the client sends an access token that the cluster has signed.
  *

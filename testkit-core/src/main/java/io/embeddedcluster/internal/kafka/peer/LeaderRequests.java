@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 /** Sends requests to the leader of a partition, and repeats them until a leader has answered or the deadline is over. */
 public final class LeaderRequests {
 
-    // Reference kafka#times-without-a-config: a share coordinator is unreachable for 15 s | the broker retries its
-    // request five times | the broker retries every 4 to 100 ms
+    // Reference kafka#times-without-a-config: a broker cannot reach the share coordinator | the broker tries five times
+    // within 15 s | the broker retries every 4 to 100 ms, for 15 s
     /** Kafka's brokers try five times, with 15 seconds of pauses in between. */
     private static final Duration DEADLINE = Duration.ofSeconds(15);
 

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestMeter {
 
-    // Reference kafka#quotas: The quotas of clients throttle neither the methods of `Cluster` nor the replication.
+    // Reference kafka#quotas: Client quotas do not throttle the replication, or your test's calls on the `Cluster`
+    // object.
     /** The meter of other brokers, and of all clients of a cluster without quotas. */
     public static final RequestMeter NONE = new RequestMeter(null, "", "");
 

@@ -43,7 +43,8 @@ record LogMaintenance(
     }
 
     // Reference kafka#time: a broker applies retention and `flush.ms` for the first time | 30 s after its start | after
-    // 30 s, or earlier if you have set a shorter interval for these checks | `log.initial.task.delay.ms`
+    // 30 s, or earlier if you have set a shorter interval for the retention check or the flush check |
+    // `log.initial.task.delay.ms`
     /** As in Kafka, the task first runs after {@code log.initial.task.delay.ms}, or after its interval if that is shorter. */
     private void every(PeriodicTasks tasks, String intervalName, Runnable task) {
         long intervalMillis = config.get().longValue(intervalName);

@@ -45,7 +45,8 @@ final class ViewCommands {
         // Reference programs#kafka: `records <topic>` | JSON: the records that a `read_committed` consumer gets, read
         // from the log
         commands.ask("records <topic>", 1, words -> json(words.get(0), cluster.records(words.get(0))));
-        // Reference programs#kafka: `all-records <topic>` | JSON: also the records of aborted and open transactions
+        // Reference programs#kafka: `all-records <topic>` | JSON: all records, including the records of aborted and
+        // open transactions
         commands.ask("all-records <topic>", 1, words -> json(words.get(0), cluster.allRecords(words.get(0))));
     }
 

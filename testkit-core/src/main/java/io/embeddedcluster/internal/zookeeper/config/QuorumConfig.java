@@ -214,7 +214,8 @@ public final class QuorumConfig {
                 : Set.of();
     }
 
-    // Reference zookeeper#security: TLS | needs key stores | needs only `client.portUnification`
+    // Reference zookeeper#security: TLS | needs key stores | needs no key stores, only `client.portUnification=true` in
+    // `quorumConfig`
     /** {@return whether the client port accepts both TLS and plaintext} */
     public boolean portUnification() {
         return values.booleanValue("client.portUnification");

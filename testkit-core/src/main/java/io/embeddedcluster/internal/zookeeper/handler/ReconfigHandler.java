@@ -159,8 +159,9 @@ public final class ReconfigHandler implements WriteHandler<ReconfigRequest> {
                         .toList();
     }
 
-    // Reference zookeeper#reconfiguration: Each server always keeps its client port. If a server joins with another
-    // client port than its own, the server does not open this port.
+    // Reference zookeeper#reconfiguration: A server always listens on the client port with which it started. If a
+    // `reconfig` adds this server to the ensemble and names a different client port for it, clients must still use the
+    // original port.
     private static boolean movesPort(EnsembleConfig present, EnsembleConfig next) {
         return next.members().values().stream().anyMatch(member -> {
             EnsembleMember before = present.member(member.id());

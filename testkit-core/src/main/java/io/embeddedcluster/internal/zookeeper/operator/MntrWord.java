@@ -32,7 +32,7 @@ final class MntrWord implements FourLetterWord {
     }
 
     // Reference zookeeper#four-letter-commands: `mntr` lacks the counters for the request pipeline, for elections and
-    // for the disk, and reports 0 for TLS.
+    // for the disk, and its TLS counters are always 0.
     /** One long method, because the order of the lines is the format. */
     private static void gauges(ServerView server, Figures figures) {
         ServerStatistics statistics = server.statistics();

@@ -200,8 +200,8 @@ public final class ReplicatedState {
             return error == null ? WriteResult.done(sync.path(), null) : WriteResult.failed(error);
         }
 
-        // Reference zookeeper#reconfiguration: Before the first `reconfig`, the timestamp of `/zookeeper/config` is the
-        // start of the first session, on all servers.
+        // Reference zookeeper#reconfiguration: Before the first `reconfig`, all servers report the same modification
+        // time for `/zookeeper/config`: the time at which the first client session began.
         @Override
         public WriteResult onCreateSession(Command.CreateSession create) {
             if (isEnsemble) {

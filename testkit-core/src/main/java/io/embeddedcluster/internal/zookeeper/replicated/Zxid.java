@@ -8,8 +8,8 @@ public final class Zxid {
     private Zxid() {}
 
     // Reference zookeeper#differences-from-zookeeper: Our servers replicate with the Raft algorithm (with its
-    // extensions pre-vote and check-quorum) instead of ZooKeeper's Zab. So a zxid has the Raft term in place of the
-    // epoch, followed by a counter.
+    // extensions pre-vote and check-quorum) instead of ZooKeeper's Zab. So a zxid consists of the Raft term and a
+    // counter. The term replaces ZooKeeper's epoch.
     /** {@return the term of a zxid; ZooKeeper calls it the epoch} */
     public static long termOf(long zxid) {
         return zxid >>> COUNTER_BITS;

@@ -203,8 +203,8 @@ public final class TreeTransaction {
     }
 
     // Reference zookeeper#stricter-or-more-robust: a client writes invalid data into `zookeeper_stats`, the znode with
-    // the usage of a quota | the server stops | the server no longer counts this usage. With `enforceQuota`, the writes
-    // that the quota limits get MARSHALLING_ERROR
+    // the usage of a quota | the server stops | the server stops updating the usage. With `enforceQuota`, a write that
+    // is subject to this quota gets MARSHALLING_ERROR
     private void updateUsage(String path, long bytes, long count) {
         String subtree = tree.quotas().subtreeAround(path);
         Znode stats = subtree == null ? null : tree.find(Quotas.statsOf(subtree));

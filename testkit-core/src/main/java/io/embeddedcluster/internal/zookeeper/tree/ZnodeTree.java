@@ -63,8 +63,8 @@ public final class ZnodeTree {
         for (String path : List.of(ZnodePath.ROOT, ZOOKEEPER, QUOTA, CONFIG)) {
             tree.add(path, new Znode(EMPTY, Acl.OPEN, EphemeralOwner.NONE, 0, 0));
         }
-        // Reference zookeeper#reconfiguration: `/zookeeper/config` lists the servers even if there is only one server,
-        // and has the version -1.
+        // Reference zookeeper#reconfiguration: The znode `/zookeeper/config` lists the servers even if there is only
+        // one server. The data version in its `Stat` is -1.
         Znode configNode = tree.existing(CONFIG);
         configNode.data = config;
         configNode.acl = READ_ONLY;

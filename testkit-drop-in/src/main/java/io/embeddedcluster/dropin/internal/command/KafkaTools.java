@@ -37,9 +37,9 @@ public final class KafkaTools {
         this.options = options;
     }
 
-    // Reference drop-in#commands: `kafka-topics`, `kafka-log-dirs` | the actions create, list, describe, alter and
-    // delete of `kafka-topics`, and describe of `kafka-log-dirs`. Your test must have kafka-clients on its class path,
-    // and the broker must have a listener without TLS and without a login
+    // Reference drop-in#commands: `kafka-topics`, `kafka-log-dirs` | `kafka-topics` can create, list, describe, alter
+    // and delete topics. `kafka-log-dirs` can only describe. Your test must have kafka-clients on its class path, and
+    // the broker must have a listener without TLS and without a login
     /** {@return the programs, for a broker with this listener without TLS and login} */
     public static Map<String, Program> programs(String broker) {
         return Map.of(

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /** The listings with which tests wait until all containers of a Kafka cluster have joined. */
 public record MetadataShells(Cluster cluster) {
-    // Reference drop-in#commands: `zookeeper-shell`, `kafka-metadata-shell` | In `zookeeper-shell`, `ls` of any znode
-    // except `/` and the znodes of `/zookeeper`. In `kafka-metadata-shell`, only `ls /brokers`
+    // Reference drop-in#commands: `zookeeper-shell`, `kafka-metadata-shell` | `zookeeper-shell` supports only `ls`, and
+    // cannot list `/` or the znodes of `/zookeeper`. `kafka-metadata-shell` supports only `ls /brokers`
     /** Runs {@code zookeeper-shell} with {@code ls}. */
     public Output zookeeper(Invocation call) {
         List<String> words = new Options(call.arguments(), "", "").words(3);

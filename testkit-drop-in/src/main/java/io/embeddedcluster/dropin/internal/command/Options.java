@@ -12,7 +12,8 @@ final class Options {
     private final List<Map.Entry<String, String>> given = new ArrayList<>();
     private final List<String> words = new ArrayList<>();
 
-    // Reference drop-in#commands: The testkit refuses all other options and programs, such as `ls`.
+    // Reference drop-in#commands: In `execInContainer`, the testkit refuses each program or option that it does not
+    // imitate, such as the program `ls`.
     /** @throws IllegalArgumentException if an option is unknown, or lacks its value */
     Options(List<String> arguments, String flags, String withValue) {
         Deque<String> rest = new ArrayDeque<>(arguments);

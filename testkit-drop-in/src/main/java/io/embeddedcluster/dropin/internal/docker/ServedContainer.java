@@ -209,8 +209,8 @@ final class ServedContainer implements Surroundings, Surroundings.Neighbour {
     }
 
     // Reference drop-in#all-served-containers: a port of a feature that the testkit lacks, such as a REST proxy or MQTT
-    // | The port answers each client with the HTTP status 501 and an explanation. The first line that the container
-    // prints names this port
+    // | The port answers each client with the HTTP status 501 and an explanation. The testkit prints this port when the
+    // container starts
     private void refuseMissingPorts() {
         for (int port : missingPorts()) {
             Objects.requireNonNull(ports.get(port))

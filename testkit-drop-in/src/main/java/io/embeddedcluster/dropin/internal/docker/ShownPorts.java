@@ -67,10 +67,11 @@ final class ShownPorts {
         return relay.address();
     }
 
-    // Reference drop-in#links-to-brokers-in-docker: `embeddedcluster.explore=true` turns these proxies on. If you use
-    // `@ExploreTest` or `DropIn.world()` instead, turn them on with `embeddedcluster.dropIn.links=true`.
-    // Reference drop-in#links-to-brokers-in-docker: A Redis or Valkey container that stays in Docker only because of
-    // its release gets a proxy by default.
+    // Reference drop-in#links-to-brokers-in-docker: `embeddedcluster.explore=true` turns the proxies on. If you inject
+    // faults with `@ExploreTest` or `DropIn.world()` instead, turn the proxies on with
+    // `embeddedcluster.dropIn.links=true`.
+    // Reference drop-in#links-to-brokers-in-docker: A Redis or Valkey container gets a proxy by default if it runs in
+    // Docker only because [the testkit supports its release only in part](#containers-that-run-in-docker).
     // Reference drop-in#links-to-brokers-in-docker: possible faults | The testkit can disturb requests and connections,
     // and kill your application. It cannot kill the broker, fail it over, or read its data
     /** An image that only its release has sent to Docker keeps its faults in an ordinary build. */

@@ -59,9 +59,9 @@ public final class BrokerPorts {
                     host -> Optional.of(RabbitRelay.on(host)),
                     link -> new SystemAdapter("rabbitmq.nodes", link, new RabbitTraffic())));
         }
-        // Reference drop-in#protocols-of-the-proxy: 1883, 4222, 5671, 6650, 61613, 61616, 2181 of ZooKeeper, and 5672
-        // of ActiveMQ | None. The proxy only passes the bytes on, so faults can hit a connection, but not a single
-        // request
+        // Reference drop-in#protocols-of-the-proxy: 1883 (MQTT), 4222 (NATS), 5671 (AMQP with TLS), 6650 (Pulsar),
+        // 61613 (STOMP), 61616 (OpenWire), ZooKeeper's 2181, and ActiveMQ's 5672 | None. The proxy only passes the
+        // bytes on, so faults can hit a connection, but not a single request
         return Optional.of(BrokerLink.ofBytes("port" + port))
                 .filter(any -> port == AMQP
                         || OF_OTHER_BROKERS.contains(port)

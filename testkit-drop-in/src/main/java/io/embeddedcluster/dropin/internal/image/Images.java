@@ -16,8 +16,8 @@ public final class Images {
     // clusters of several containers](#kafka) work too
     static final String KAFKA = "apache/kafka(-native)?|confluentinc/(cp-kafka|confluent-local)|bitnami(legacy)?/kafka";
     // Reference drop-in#images: `zookeeper`, `confluentinc/cp-zookeeper`, `bitnami/zookeeper`,
-    // `bitnamilegacy/zookeeper` | its ZooKeeper 3.9 | The variables for the port, for times, for connections and for
-    // the four-letter commands apply, and so does `ZOO_CFG_EXTRA`
+    // `bitnamilegacy/zookeeper` | its ZooKeeper 3.9 | The environment variables for the client port, `tickTime`,
+    // `initLimit`, `syncLimit`, `maxClientCnxns` and the four-letter commands apply, and so does `ZOO_CFG_EXTRA`
     static final String ZOOKEEPER = "zookeeper|confluentinc/cp-zookeeper|bitnami(legacy)?/zookeeper";
     static final String JMS = "apache/(activemq|activemq-classic|activemq-artemis|artemis)";
     // Reference drop-in#images: `redis`, `valkey/valkey`, `bitnami/redis`, `bitnami/valkey`, `bitnamilegacy/redis`,
@@ -29,8 +29,8 @@ public final class Images {
 
     // Reference drop-in#images: `rabbitmq`, `heidiks/rabbitmq-delayed-message-exchange` | its RabbitMQ, with the
     // management API | The variables `RABBITMQ_DEFAULT_…`, [`rabbitmq.conf`](rabbitmq.md#settings), `conf.d` and a file
-    // of definitions apply. The variables `RABBITMQ_SSL_…` and a config file in Erlang's syntax are refused. You can
-    // enable a plugin that the testkit lacks, but its first use fails
+    // of definitions apply. The testkit refuses the variables `RABBITMQ_SSL_…` and a config file in Erlang's syntax.
+    // You can enable a plugin that the testkit lacks, but its first use fails
     private static final String RABBITMQ = "rabbitmq|heidiks/rabbitmq-delayed-message-exchange";
 
     /** The servers of one system can connect to each other. */
@@ -69,14 +69,14 @@ public final class Images {
                 // config files, `COPY … FROM stdin` in a script, and each backslash command of psql except `\connect`
                 // Reference drop-in#postgresql-without-docker: SQL that could reach your machine | PostgreSQL runs
                 // directly on your machine, so the testkit [refuses such statements and
-                // options](databases.md#refused-statements). It cannot catch them all, and the first line that the
-                // container prints says what it cannot refuse
+                // options](databases.md#refused-statements). It cannot catch them all, and prints what it cannot refuse
+                // when the container starts
                 // Reference drop-in#postgresql-without-docker: an error in a script in `/docker-entrypoint-initdb.d` |
                 // The failure shows PostgreSQL's message, the name of the script, and the line
                 // Reference drop-in#postgresql-without-docker: your PostgreSQL binaries are older than the tag of the
-                // image, and you have [accepted this](#releases) | Your SQL may need the newer release. So the testkit
-                // mentions the older release in the errors of scripts, and in errors about unknown syntax, functions,
-                // columns and options
+                // image, and you let the testkit [ignore the version](#what-you-can-ignore) | Your SQL may need the
+                // newer release. So the testkit mentions the older release in the errors of scripts, and in errors
+                // about unknown syntax, functions, columns and options
                 // Reference drop-in#postgresql-without-docker: the encoding of the file of `withInitScript` |
                 // Testcontainers itself reads this file as UTF-8, and replaces invalid bytes without a message
                 "postgres",
@@ -115,9 +115,9 @@ public final class Images {
     }
 
     // Reference drop-in#containers-that-run-in-docker: Redis other than 7, and Valkey other than 7 and 8. This includes
-    // the tag `latest` | The testkit's server has only a part of the features of these releases. If your project uses
-    // [`DropIn`](../../testkit-drop-in/src/main/java/io/embeddedcluster/dropin/DropIn.java), the testkit replaces them
-    // anyway
+    // the tag `latest` | The testkit's server has only a part of the features of these releases. But if your code uses
+    // the class `DropIn` to [inject faults](../drop-in.md#add-faults), the testkit replaces the container anyway,
+    // because only its own servers support all faults
     /** {@return whether the image has another major release than Redis 7, of which our servers have only a part} */
     public static boolean differs(ImageName image) {
         int major = image.release().orElse(0) / 100;

@@ -90,7 +90,7 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
 
     // Reference drop-in#kafka: SASL | The mechanisms PLAIN and SCRAM work. Declare users in JAAS configs, in the JAAS
     // file that `KAFKA_OPTS` names, with `--add-scram` in the start script, or through `Admin`. If JAAS declares no
-    // user, the cluster has a user named `client`
+    // user, the testkit creates the user `client` with the password `client-secret`
     private static Map<String, String> users(String jaas, Map<String, String> configs) {
         String mechanisms = configs.getOrDefault(MECHANISMS, "GSSAPI");
         if (!mechanisms.matches("((PLAIN|SCRAM-SHA-\\d+)[, ]*)+")) {
@@ -115,8 +115,8 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
         return builder;
     }
 
-    // Reference drop-in#kafka: a command that appends `--add-scram` to a file of the image | The testkit does not
-    // support this command, so the container needs Docker
+    // Reference drop-in#kafka: a container command that edits a file of the image to add SCRAM users with `--add-scram`
+    // | The testkit does not support this command, so the container needs Docker
     /** Adds the users of {@code kafka-storage format --add-scram}. */
     static void addScramUsers(String script, Cluster cluster) {
         SCRAM_USER

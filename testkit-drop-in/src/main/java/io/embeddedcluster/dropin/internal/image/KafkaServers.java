@@ -30,9 +30,9 @@ import javax.net.ssl.SSLContext;
 /** Brokers instead of a container of Kafka or of Redpanda. */
 final class KafkaServers implements Servers {
     // Reference drop-in#images: `redpandadata/redpanda`, `vectorized/redpanda` | its Kafka 4.4 with a [schema
-    // registry](schema-registry.md#containers) | Redpanda is not Kafka, so you must allow this replacement: [ignore the
-    // version](#what-you-can-ignore) of the image. Redpanda's admin API, REST proxy, `rpk`, SASL and authorization are
-    // missing
+    // registry](schema-registry.md#containers) | Redpanda is not Kafka, so you must allow this replacement, as with
+    // `-Dembeddedcluster.dropIn.ignore=version:redpandadata/redpanda`. Redpanda's admin API, REST proxy, `rpk`, SASL
+    // and authorization are missing
     static final String REDPANDA = "(redpandadata|vectorized)/redpanda";
 
     private static final int ZOOKEEPER_PORT = 2181;
@@ -95,11 +95,13 @@ final class KafkaServers implements Servers {
         }
     }
 
-    // Reference drop-in#kafka: `EMBEDDEDCLUSTER_BROKERS` | Docker would ignore [this
-    // variable](../drop-in.md#add-faults). So if the testkit refuses a part of such a container, the test fails, and
-    // the container does not move to Docker. The container still runs in Docker if `embeddedcluster.dropIn.docker`
-    // names its image, or if [every container](#containers-that-run-in-docker) runs there. If it asks for several
-    // brokers, it must have no `Network`. Topics have up to three replicas by default
+    // Reference drop-in#kafka: the environment variable `EMBEDDEDCLUSTER_BROKERS` | It sets how many brokers replace a
+    // single Kafka container. A container in a `Network` can have only one broker. Topics have up to three replicas by
+    // default
+    // Reference drop-in#kafka: a container that has [`EMBEDDEDCLUSTER_BROKERS`](../drop-in.md#add-faults), and also a
+    // feature that the testkit lacks | The test fails. The testkit does not fall back to Docker, because the real image
+    // would ignore your number of brokers. The container runs in Docker only if the setting
+    // `embeddedcluster.dropIn.docker` names its image, or if [all containers run there](#containers-that-run-in-docker)
     /** A proxy in the network can stand for only one broker. */
     private static int brokerCount(Recipe recipe) {
         boolean hasNetwork = recipe.surroundings().hasNetwork();

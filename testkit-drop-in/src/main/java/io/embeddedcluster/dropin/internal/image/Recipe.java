@@ -135,9 +135,9 @@ public final class Recipe {
     }
 
     // Reference drop-in#refusals-and-errors: a script or config file that is not valid UTF-8 | The testkit does not
-    // replace the container, and its message names the invalid line. In `rabbitmq.conf`, and in an SQL script that
-    // names no encoding, this counts as a mistake that the real server would reject too. Only the comments of
-    // `redis.conf` and the `--` comments of SQL may have another encoding
+    // replace the container, and its message names the invalid line. If the file is `rabbitmq.conf`, or an SQL script
+    // that names no encoding, the real server would reject it too, so the testkit reports an error in your container.
+    // The testkit accepts another encoding only in the comments of `redis.conf` and in the `--` comments of SQL
     /** {@return the text of a file that must be in UTF-8} */
     String takeFile(String path) {
         return takeFile(path, UnaryOperator.identity());
@@ -148,9 +148,9 @@ public final class Recipe {
         return SavedText.utf8(path, takeBytes(path), withoutComments);
     }
 
-    // Reference drop-in#refusals-and-errors: a misspelled name, or a reference to a file that you have forgotten to
-    // copy | The testkit treats this like an unsupported feature, because it cannot know whether the real image has
-    // this name or file. So the container needs Docker
+    // Reference drop-in#refusals-and-errors: a misspelled name of a variable or config, or a reference to a file that
+    // you have forgotten to copy | The testkit treats this like an unsupported feature, because it cannot know whether
+    // the real image has this name or file. So the container needs Docker
     byte[] takeBytes(String path) {
         byte[] content = given.get(path);
         files.remove(path);
@@ -161,9 +161,9 @@ public final class Recipe {
         return content;
     }
 
-    // Reference drop-in#all-served-containers: settings for threads, buffers and metrics, and settings of clients that
-    // stand among a broker's configs | If you have no Docker, the testkit's server starts without these settings, and
-    // names them in the first line that it prints
+    // Reference drop-in#all-served-containers: settings for threads, buffers and metrics, and client settings such as
+    // `acks` in a broker's config | If you have no Docker, the testkit's server ignores these settings, and the testkit
+    // prints their names when the server starts
     /** Notes parts that the servers lack, and that hardly any test needs. If there is a Docker, it runs such a container. */
     void tolerate(Collection<String> names) {
         names.stream().filter(name -> !Settings.ignores(name)).forEach(tolerated::add);

@@ -50,8 +50,8 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
                         + "(KAFKASTORE_(SECURITY_PROTOCOL=PLAINTEXT|TOPIC=_schemas|TOPIC_REPLICATION_FACTOR=.*)|MODE_MUTABILITY=true|ACCESS_CONTROL_\\w+=.*)");
         Map<String, String> config = new TreeMap<>();
         // Reference schema-registry#containers: `SCHEMA_COMPATIBILITY_LEVEL`, `AVRO_COMPATIBILITY_LEVEL`,
-        // `KAFKASTORE_TIMEOUT_MS` | the same values as the [configs](#configs) `schema.compatibility.level` and
-        // `kafkastore.timeout.ms`
+        // `KAFKASTORE_TIMEOUT_MS` | a compatibility level such as `BACKWARD`, or for `KAFKASTORE_TIMEOUT_MS` a time in
+        // milliseconds, as in [the configs](#configs)
         for (String level : List.of("AVRO_COMPATIBILITY_LEVEL", "SCHEMA_COMPATIBILITY_LEVEL")) {
             recipe.takeVariable(PREFIX + level).ifPresent(value -> config.put("schema.compatibility.level", value));
         }

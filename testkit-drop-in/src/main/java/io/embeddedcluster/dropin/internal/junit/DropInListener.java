@@ -46,11 +46,12 @@ public final class DropInListener implements TestExecutionListener {
                     "all containers need Docker, because this release of Testcontainers is too old (expected: 1.15 or newer).");
         }
         // Reference drop-in#limits: JUnit before 5.12, if another library on your class path offers JUnit extensions |
-        // The testkit needs JUnit's auto-detection of extensions, but this JUnit would then activate the extensions of
-        // the other library too. So the testkit turns auto-detection on only with `embeddedcluster.explore=true`
+        // The testkit needs JUnit's auto-detection of extensions, but before JUnit 5.12 this would activate the
+        // extensions of the other library too. To avoid this, the testkit leaves auto-detection off, unless you set
+        // `embeddedcluster.explore=true`
         // Reference drop-in#limits: JUnit's auto-detection of extensions is off | The testkit replaces `@EmbeddedKafka`
-        // only in tests with a Spring context. Also, `disabledWithoutDocker` skips no class, and a fault does not end
-        // when its test ends
+        // only in tests with a Spring context. A class with `disabledWithoutDocker` runs even if it needs Docker. An
+        // injected fault stays active after its test has ended
         Function<String, Optional<String>> parameters = AutoDetection.parametersOf(plan);
         if (Settings.isOn()
                 && Settings.has("org.junit.jupiter.api.extension.Extension")

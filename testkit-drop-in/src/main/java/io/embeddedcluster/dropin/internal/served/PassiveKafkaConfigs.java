@@ -12,11 +12,11 @@ final class PassiveKafkaConfigs {
     private static final Pattern OF_CONFLUENT =
             Pattern.compile("confluent\\.(metrics|support|telemetry|reporters|license|balancer)\\b.*");
 
-    // Reference drop-in#kafka: `inter.broker.protocol.version` and `log.message.format.version` | The brokers ignore
-    // these configs, and name them in the first line that the container prints. A protocol version below 2.8 or a
-    // format version below 0.11.0 is refused, because clients would notice the difference
-    // Reference drop-in#kafka: `metadata.version` in `Admin.describeFeatures` | A real Kafka 3 with KRaft shows your
-    // `inter.broker.protocol.version` there. The testkit's brokers do not
+    // Reference drop-in#kafka: `inter.broker.protocol.version` and `log.message.format.version` | The testkit ignores
+    // these configs, and prints their names when the container starts. It refuses a protocol version below 2.8 or a
+    // format version below 0.11.0, because clients would notice the difference
+    // Reference drop-in#kafka: `metadata.version` in `Admin.describeFeatures` | A real Kafka 3 with KRaft reports your
+    // `inter.broker.protocol.version` as its `metadata.version`. The testkit's brokers ignore your value
     private static final Map<String, String> FIRST_RELEASES =
             Map.of("inter.broker.protocol.version", "2.8", "log.message.format.version", "0.11.0");
 

@@ -95,9 +95,9 @@ final class ServedBroker {
         }
     }
 
-    // Reference drop-in#embeddedkafka: `destroy()` of the `EmbeddedKafkaBroker` | As in Spring, it removes the broker's
-    // system properties only if the broker does not use KRaft. If you then call `afterPropertiesSet()`, empty brokers
-    // start at the same addresses
+    // Reference drop-in#embeddedkafka: `destroy()` of the `EmbeddedKafkaBroker` | It stops the brokers. As in Spring,
+    // it removes their system properties if they use ZooKeeper, and keeps the properties with KRaft. If you then call
+    // `afterPropertiesSet()`, brokers without data start at the same addresses
     synchronized void destroy() {
         brokers.close();
     }

@@ -25,7 +25,7 @@ public record Confirmation(Evidence first, boolean bearsLostRequest, List<Eviden
 
     // Reference exploration#the-eight-rules: Before the testkit reports a bug, it repeats the test with and without the
     // fault, until the odds of a coincidence are at most 1 in 1,000. If a failure appears only in some repeats, the
-    // time can be over before this. The run is then not judged.
+    // exploration can run out of time before it reaches these odds. The run is then not judged.
     /** A test that fails at random gets a false find in fewer than this share of its suspicions. */
     private static final double MOST_CHANCE = 0.001;
 

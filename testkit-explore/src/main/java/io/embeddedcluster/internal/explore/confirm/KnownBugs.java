@@ -29,10 +29,12 @@ public final class KnownBugs {
                 .filter(any -> bySignature.putIfAbsent(bug.signature(), SetAside.sameAs(suspicion)) == null);
     }
 
-    // Reference reports#two-failures-of-one-bug: The same assertion fails, both faults have hit the same cluster,
-    // database or application, and the same requests are missing.
-    // Reference reports#two-failures-of-one-bug: The line `Line` of both failures names the same place in your
-    // application, and both have the same kind of harm, such as `LOST`.
+    // Reference reports#two-failures-of-one-bug: In two runs, the same assertion fails, and both faults have hit the
+    // same cluster, database or application. If the test has waited in vain, the application must also have left the
+    // same work undone.
+    // Reference reports#two-failures-of-one-bug: Both faults have hit a call from the same line of your source code,
+    // such as `Shipping.java:18`, and have caused the same [kind of harm](#kinds-of-harm), such as `LOST`. If the
+    // testkit does not know which call a fault has hit, it takes [a nearby call](#a-bug-on-the-console).
     /** {@return the result of a run that fails like a find} */
     Optional<SetAside> resultOf(RunReport failure) {
         return failure.signatures().stream()

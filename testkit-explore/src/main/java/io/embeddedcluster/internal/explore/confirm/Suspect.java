@@ -82,9 +82,9 @@ public final class Suspect {
     }
 
     // Reference exploration#the-answer-of-a-call: A caller that gets an error can try again. So before the testkit
-    // reports `HALF DONE`, it repeats the failed call after the recovery. For example, a method that stores many items
-    // may stop halfway, if a second call stores the rest without duplicates. For a message that has ended as a dead
-    // letter, the testkit makes no second attempt.
+    // reports `HALF DONE`, it repeats the failed call after the recovery. If this second call completes the work
+    // without duplicates, there is no bug. An example is a method that stores many items, and stops halfway. For a
+    // message that has ended as a dead letter, the testkit makes no second attempt.
     /** A caller that gets an error can call again. So half of the work is no bug if this repeat completes it, as with an idempotent batch. */
     public Optional<JudgedCase> ifRepeatCompletesWork() {
         boolean isCompleted = report.evidence().hasHalfOfCall()
@@ -124,9 +124,10 @@ public final class Suspect {
         return isBorne ? Optional.empty() : Optional.of(endWithOtherCause(reason, condition));
     }
 
-    // Reference exploration#a-test-that-fails-without-a-fault: the last message of the test comes late | The test
-    // relies on the time of its sends, for example because the application groups its messages by time. Let the test
-    // expect a result that does not depend on this time
+    // Reference exploration#a-test-that-fails-without-a-fault: the testkit [delays the last
+    // message](faults-by-name.md#late-input) that the test sends | The test relies on the time of its sends, for
+    // example because the application groups its messages by time. Let the test expect a result that does not depend on
+    // this time
     /** A test can rely on the time of its sends, for example if the application groups its messages by time. */
     public Optional<JudgedCase> ifLateInputIsToBlame() {
         return planned.lateInput()

@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 public final class FindText {
 
     // Reference reports#a-bug-on-the-console: the first line | the [kind of harm](#kinds-of-harm), and [how the data
-    // differs](#the-difference-of-the-data) from a run without faults. Of several differences, the line shows the
-    // difference whose value also appears in the failure message of your test
+    // differs](#the-difference-of-the-data) from a run without faults. If the data differs in several values, the
+    // report prefers a value that the failure message of your test mentions
     /** The beginnings of the further lines. */
     public enum Label {
         // Reference reports#a-bug-on-the-console: `Fault` | the fault, and the request or event at which it was
         // injected
         FAULT("Fault"),
-        // Reference reports#a-bug-on-the-console: `Line` | the line of your application's code that made the call which
-        // the fault has hit. If the testkit does not know this line, it shows the last known call before the fault, or
-        // else the first call after the fault. The testkit knows code lines only if the test has run in [an extra
-        // JVM](exploration.md#slower-modes), which is the default
+        // Reference reports#a-bug-on-the-console: `Line` | the place in your source code, such as `Shipping.java:18`,
+        // whose call the fault has hit. If the testkit does not know this place, it shows the last known call before
+        // the fault, or else the first call after the fault. The testkit knows such places only if the test has run in
+        // [an extra JVM](exploration.md#slower-modes), which is the default
         LINE("Line"),
-        // Reference reports#a-bug-on-the-console: `Then` | what happened to the message or the write after the fault,
-        // compared with a run without faults. The testkit follows only the first 200 messages of a run
+        // Reference reports#a-bug-on-the-console: `Then` | what happened after the fault, such as a second delivery of
+        // a message, compared with a run without faults. The testkit follows only the first 200 messages of a run
         THEN("Then"),
         // Reference reports#a-bug-on-the-console: `Log` | the first warning or error that a class of your project has
         // logged to the console after the fault. Without such an entry, the line shows the first error of a library, or
@@ -35,15 +35,17 @@ public final class FindText {
         // Reference reports#a-bug-on-the-console: `Test` | the failed assertion or wait
         TEST("Test"),
         // Reference reports#a-bug-on-the-console: `Cure` | the usual correction, if the run shows a [common
-        // mistake](../mistakes.md). The address opens a copy of that page, which the testkit writes next to the reports
-        // of the build
+        // mistake](../mistakes.md). The line ends with a link to a local description of this mistake, which the testkit
+        // writes next to the reports of the build
         CURE("Cure"),
         // Reference reports#a-bug-on-the-console: `Again` | Java code that injects the same fault in an ordinary test.
-        // If this test must also wait for the recovery, the line says where to call `world.await().isAtRest()`
+        // If needed, the report also says where to add `world.await().isAtRest()`, which waits until the application
+        // has finished its work
         AGAIN("Again"),
         // Reference reports#a-bug-on-the-console: `Page` | the address of [an HTML page about the
-        // run](#the-page-of-a-run). In the same folder, `….output.txt` contains the output of the application, and
-        // `….journal.txt` lists the events of the servers. An exploration of an external command prints no such line
+        // run](#the-page-of-a-run). In the same folder, a file `*.output.txt` contains the output of the application,
+        // and a file `*.journal.txt` lists the events of the servers. If you [explore a
+        // command](../ci.md#explore-a-command) such as `npm test`, the report has no `Page`
         PAGE("Page"),
         // Reference reports#a-bug-on-the-console: `Found` | the number of the run that first showed the bug, and the
         // time until the testkit had confirmed the bug

@@ -141,8 +141,9 @@ final class DataOfCalls {
         // Reference exploration#a-call-that-has-failed-halfway: a message still waits for its consumer | The consumer
         // can do the rest of the work later
         // Reference exploration#a-call-that-has-failed-halfway: the test never reads the data that the call has left
-        // behind, such as a row in an audit table | The application may leave this data on purpose. The testkit sees
-        // reads that go through a client, through the application, or through its own methods, such as `records(topic)`
+        // behind, such as a row in an audit table | The application may leave this data on purpose. A read counts if
+        // the test makes it through a client, through the application, or with a method of the testkit, such as
+        // `records(topic)`
         Optional<Difference> handling = items.stream()
                 .filter(isNew.and(isOutside))
                 .findFirst()

@@ -15,8 +15,8 @@ public enum FindKind {
     STUCK,
     // Reference reports#kinds-of-harm: `LOST` | some work or data is missing
     LOST,
-    // Reference reports#kinds-of-harm: `DOUBLED` | some work was done twice. The report also has this kind if a result
-    // in memory is wrong, and only a second delivery of a message explains this
+    // Reference reports#kinds-of-harm: `DOUBLED` | some work was done twice. The report also says `DOUBLED` if a result
+    // in memory is wrong, and the only explanation is that a message was delivered twice
     DOUBLED,
     // Reference reports#kinds-of-harm: `REORDERED` | two messages have taken effect in the wrong order
     REORDERED,

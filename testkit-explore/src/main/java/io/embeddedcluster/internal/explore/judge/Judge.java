@@ -47,9 +47,10 @@ public final class Judge {
         if (run.ending() == Ending.CHECK_FAILED || run.ending() == Ending.CRASHED || run.has(Harm.HALF_DONE)) {
             return Judgment.VIOLATION;
         }
-        // Reference exploration#the-eight-rules: A test can fail only because it has checked its result too early. So
-        // if the application is still working after the test has failed, the run is not judged. Only rule 2, and the
-        // bug `HALF DONE` of rule 3, still give a bug then.
+        // Reference exploration#the-eight-rules: A test may fail just because it has checked its result too early. So
+        // if the application is still working after the test has failed, the run is not judged. Three failures still
+        // count as bugs then: a failed check of the testkit, a crash of the application, and [a failed call that leaves
+        // half of its work behind](#the-answer-of-a-call).
         if (run.wasEarly()) {
             return unlessHonest(run, run.ending() == Ending.GOT_ERROR ? Judgment.NO_WITNESS : Judgment.JUDGED_EARLY);
         }
@@ -61,11 +62,11 @@ public final class Judge {
         }
         // Reference exploration#the-eight-rules: An application may put a message aside to handle it later, for example
         // in a retry topic. The test then misses the result, although the message is not lost. So such a run is not
-        // judged, unless the moved message has done visible harm.
-        // Reference exploration#the-eight-rules: A moved message has done harm if it has expired in a RabbitMQ queue.
-        // It has also done harm if it has come back, and has overwritten the result of a newer message. For example,
-        // the status "opened" replaces the later status "closed". This counts only if the newer message was never put
-        // aside, and if no work is missing.
+        // judged, unless the testkit sees that the delay has done harm.
+        // Reference exploration#the-eight-rules: If an application puts a message aside for a later retry, the testkit
+        // recognizes two kinds of harm. First, the message can expire in a RabbitMQ queue. Second, it can come back
+        // late, and overwrite the result of a newer message. For example, the status "opened" replaces the later status
+        // "closed". The second harm counts only if the newer message was never put aside, and if no work is missing.
         if (run.has(Harm.MOVED) && !run.has(Harm.STUCK) && (run.hasWorkLeft() || !run.has(Harm.DOUBLED))) {
             return unlessHonest(run, Judgment.DIVERTED);
         }
@@ -76,10 +77,10 @@ public final class Judge {
             return unlessHonest(
                     run, run.hasWorkLeft() && !run.has(Harm.DOUBLED) ? Judgment.DEADLINE : Judgment.VIOLATION);
         }
-        // Reference exploration#the-eight-rules: For rule 4, the testkit needs one of two proofs. Either it sees a
-        // doubled row or a second delivery, while no other work of the application is missing or has failed. Or the
-        // test fails if the answer to a write is lost, but passes if the write itself is lost. The client retries in
-        // both runs, but only after the lost answer does the server write twice.
+        // Reference exploration#the-eight-rules: To report work that was done twice (rule 4), the testkit needs one of
+        // two proofs. Either it sees a doubled row or a second delivery, while no other work of the application is
+        // missing or has failed. Or the test fails if the answer to a write is lost, but passes if the write itself is
+        // lost. The client retries in both runs, but only after the lost answer does the server write twice.
         return bearsLostRequest || (run.ending() == Ending.FAILED && hasSurplus(run))
                 ? Judgment.VIOLATION
                 : unlessHonest(run, Judgment.NO_WITNESS);

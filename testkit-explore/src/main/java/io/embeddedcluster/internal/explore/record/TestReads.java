@@ -40,8 +40,8 @@ public final class TestReads implements Moments.Listener, AutoCloseable {
         this.isBackground = isBackground;
     }
 
-    // Reference exploration#calls-that-the-testkit-cannot-judge: If an SQL statement has a join, the testkit sees only
-    // its first table.
+    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit reports the bug `HALF DONE` only for data
+    // that your test reads. If the test reads with an SQL join, only the first table of the join counts as read.
     /**
      * Begins to listen.
      *

@@ -160,8 +160,9 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
     // Reference formats#accepted-findstxt: Instead of a fault, a line can name [a kind of
     // harm](reports.md#a-bug-on-the-console), such as `doubled`. It then accepts this harm from any fault, and you may
     // leave out `at <moment>`.
-    // Reference formats#accepted-findstxt: A line with `doubled` does not accept a run that has also lost something, so
-    // that an accepted duplicate cannot hide a loss. A line with `wrong` also accepts the harm `reordered`.
+    // Reference formats#accepted-findstxt: If a line accepts the harm `doubled`, a run that both doubles and loses data
+    // still counts as a new bug. So an accepted duplicate cannot hide a loss. A line that accepts the harm `wrong` also
+    // accepts the harm `reordered`.
     /** {@return whether a line accepts this find} */
     public boolean has(String test, Case planned, FindKind kind) {
         return lines.stream().anyMatch(line -> line.accepts(test, planned) && line.allows(kind));

@@ -50,8 +50,8 @@ public record Failures(Set<String> names) {
     // Reference settings#what-fails-the-build: You can combine values with commas, as in `note,unknown`. If you name
     // only
     // one of `violation` and `deadline`, the bugs of the other kind do not fail the build.
-    // Reference settings#what-fails-the-build: The value `violation` includes [flaky
-    // tests](exploration.md#a-test-that-fails-without-a-fault).
+    // Reference settings#what-fails-the-build: If the setting contains `violation`, a [flaky
+    // test](exploration.md#a-test-that-fails-without-a-fault) fails the build too.
     /** {@return whether this result fails a build} */
     public boolean has(Result result) {
         return names.contains(result.category().name().toLowerCase(Locale.ROOT));

@@ -144,9 +144,10 @@ public final class SummaryFile {
             faults.add(fault);
         }
         json.add("faults", faults);
-        // Reference formats#fields-of-a-case: `result` | the result in the words of older releases. New tools should
-        // read the field `class` instead. The values are `PASSED`, `FOUND`, `SAME_FAILURE`, `NOT_REPEATED`,
-        // `REACHED_THE_TEST`, `JUDGED_EARLY`, `UNKNOWN`, `NOT_REACHED`, `NOT_TRIED` and `SPARED`
+        // Reference formats#fields-of-a-case: `result` | the result of the case, with the names that older releases
+        // used. New tools should read the result from the field `class` instead. The values are `PASSED`, `FOUND`,
+        // `SAME_FAILURE`, `NOT_REPEATED`, `REACHED_THE_TEST`, `JUDGED_EARLY`, `UNKNOWN`, `NOT_REACHED`, `NOT_TRIED` and
+        // `SPARED`
         json.addProperty("result", firstName(row.result()));
         // Reference formats#fields-of-a-case: `failure` | the text of the test's failure under these faults
         json.addProperty("failure", row.failure());
@@ -155,23 +156,23 @@ public final class SummaryFile {
         // `VIOLATION` is any other bug. `UNKNOWN` means that the run neither proves nor excludes a bug. Files of older
         // releases lack this field; the command `merge` then treats each of their bugs as a `VIOLATION`
         json.addProperty("class", row.result().category().name());
-        // Reference formats#fields-of-a-case: `reason` | a name that says why the case has the result in its field
-        // `class`, such as `JUDGED_EARLY`
+        // Reference formats#fields-of-a-case: `reason` | the reason for the result of the case. For example,
+        // `JUDGED_EARLY` means that the test has checked its result while the application was still working
         json.addProperty("reason", row.result().name());
         // Reference formats#fields-of-a-case: `signature`, optional | a text that identifies the bug. Two cases with
         // the same signature show the same bug
         if (!row.signature().isEmpty()) {
             json.addProperty("signature", row.signature());
         }
-        // Reference formats#fields-of-a-case: `line`, optional | the line of your application's code that made the call
-        // which the last fault has hit
+        // Reference formats#fields-of-a-case: `line`, optional | the line of your application's code whose call the
+        // fault has hit. If the case has two faults, this refers to the last fault
         if (!row.line().isEmpty()) {
             json.addProperty("line", row.line());
         }
         // Reference formats#fields-of-a-case: `notes`, optional | how the data differs from the runs without faults
         addTexts(json, "notes", row.notes());
-        // Reference formats#fields-of-a-case: `triedAgo`, optional | for a case that this build has not tried: how many
-        // explorations ago an earlier build last tried it
+        // Reference formats#fields-of-a-case: `triedAgo`, optional | if this exploration has not tried the case: how
+        // many explorations ago it was last tried. 1 means the previous exploration
         if (row.triedAgo() > 0) {
             json.addProperty("triedAgo", row.triedAgo());
         }

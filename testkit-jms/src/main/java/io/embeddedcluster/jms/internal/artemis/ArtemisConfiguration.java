@@ -71,8 +71,8 @@ final class ArtemisConfiguration {
      */
     static Configuration of(BrokerSpec spec, Path folder) throws Exception {
         ConfigurationImpl configuration = new ConfigurationImpl();
-        // Reference jms#differences-from-production: Artemis syncs its journal to the disk | before each receipt |
-        // never, because no fault loses what a broker has written
+        // Reference jms#differences-from-production: Artemis syncs its journal to the disk | before it confirms a
+        // message | never, because no fault loses what a broker has written
         // Reference jms#differences-from-production: Artemis writes to its journal | in batches, every 3.3 ms | at once
         // Reference jms#differences-from-production: Artemis blocks producers if the disk is full | at 90 % | never
         // Reference jms#differences-from-production: the critical analyzer of Artemis | halts the JVM | off

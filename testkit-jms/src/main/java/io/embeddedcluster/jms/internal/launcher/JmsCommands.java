@@ -19,13 +19,15 @@ record JmsCommands(JmsCluster jms) {
 
     CommandTable table() {
         CommandTable commands = new CommandTable("command");
-        // Reference jms#commands-of-the-stand-alone-program: `active`, `queues`, `messages orders` | print the active
-        // broker, the queues, or the messages of one queue
+        // Reference jms#commands-of-the-stand-alone-program: `active` | prints the active broker
+        // Reference jms#commands-of-the-stand-alone-program: `queues` | prints the queues
+        // Reference jms#commands-of-the-stand-alone-program: `messages orders` | prints the messages in this queue
         commands.ask("active", 0, none -> jms.active().name());
         commands.ask("queues", 0, none -> Json.of(jms.queues()));
         commands.ask("messages <queue>", 1, words -> Json.of(jms.messages(words.get(0))));
-        // Reference jms#commands-of-the-stand-alone-program: `await recovered`, `await empty orders` | wait until the
-        // cluster has recovered from its faults, or until this queue is empty
+        // Reference jms#commands-of-the-stand-alone-program: `await recovered` | waits until the cluster has recovered
+        // from its faults
+        // Reference jms#commands-of-the-stand-alone-program: `await empty orders` | waits until this queue is empty
         commands.askWithMore("await recovered | empty <queue>", 1, this::await);
         new RequestFaultCommands(this::requests).addTo(commands);
         return commands;

@@ -36,8 +36,9 @@ public final class SilentPartner {
     // Reference jms#pairs: the link between the Artemis brokers is cut | After four seconds or more, the active broker
     // confirms messages without its backup. If this broker then dies, no broker accepts clients until it is back
     // Reference jms#pairs: the active Artemis broker has just begun to confirm messages without its backup, and then
-    // dies or loses the lock | The lock service has not learned yet that the backup lacks these messages. So the backup
-    // can take over, and confirmed messages can be lost. `check()` fails and names them
+    // dies or loses the lock | The lock service decides which broker is active, and has not learned yet that the backup
+    // lacks these messages. So the backup can take over, and confirmed messages can be lost. `check()` fails and names
+    // them
     private void look() {
         long nowNanos = host.clock().nanos();
         if (fromPartner.receivedBytes() != heardBytes) {

@@ -259,8 +259,9 @@ final class QueueMethods {
                 result -> turn.reply(new ServerMethod.PurgeOk(result.messageCount())));
     }
 
-    // Reference rabbitmq#times-and-behaviour: a deletion of a quorum queue that has failed for lack of a majority | can
-    // take effect later | takes effect when the majority is back, unless the node that got the request has stopped
+    // Reference rabbitmq#times-and-behaviour: a request to delete a quorum queue has failed for lack of a majority |
+    // the queue can still be deleted later | the queue is deleted when the majority is back, unless the node that got
+    // the request has stopped
     void delete(Turn turn, ClientMethod.DeleteQueue method) {
         Resource name = guard.queue(Guard.strip(named(method.queue()).name()));
         guard.require(Permission.Access.CONFIGURE, name);

@@ -134,10 +134,10 @@ final class Turn {
                 }));
     }
 
-    // Reference rabbitmq#behaviour-under-faults: another call, such as `basic.get`, to a quorum queue that has lost its
-    // majority | gets the error 541 after `net_ticktime` plus 5 s. A purge gets the error after 30 s. If the client
-    // closes the channel meanwhile, the close waits for this error. The failed call can still take effect when the
-    // majority is back
+    // Reference rabbitmq#behaviour-under-faults: a call such as `basic.get` or `basic.consume` to a quorum queue that
+    // has lost its majority | gets the error 541 after `net_ticktime` plus 5 s. A purge gets the error after 30 s. If
+    // the client closes the channel meanwhile, the close waits for this error. The failed call can still take effect
+    // when the majority is back
     /** Asks a queue, and passes any result on. If a quorum queue does not answer in time, the connection closes. */
     void ask(QueueLink link, LongFunction<QueueCommand.Call> call, Consumer<Notice.Result> next) {
         long callId = link.call(call, next);

@@ -104,9 +104,9 @@ public final class MetadataStore implements StateMachine {
         return raft != null && raft.leader() != null;
     }
 
-    // Reference rabbitmq#behaviour-under-faults: a declaration, the start of a node | need a majority of all nodes. The
-    // other nodes learn of a new queue a moment after its declaration. So publish through the connection that has
-    // declared the queue
+    // Reference rabbitmq#behaviour-under-faults: a declaration, the start of a node | Both need a majority of all
+    // nodes. One node handles the declaration of a queue, and the other nodes learn of the queue a moment later. So
+    // publish through the connection that has declared the queue
     /** Sends a change to all nodes, and runs a step when this node has applied the change. Without a majority, both wait for ever. */
     public void submit(Change change, Runnable whenApplied) {
         if (open.size() < MOST_OPEN_CHANGES) {

@@ -34,8 +34,8 @@ public final class RabbitConfig {
     /** The smallest frame size that a client may choose, and the limit until the client has chosen. */
     public static final int LEAST_FRAME_BYTES = 8_192;
 
-    // Reference rabbitmq#definitions-in-a-container: As in the Docker image, a node that starts with definitions has
-    // neither its default user nor its default virtual host, unless the file has them. The testkit adds only its user
+    // Reference rabbitmq#definitions-in-a-container: As in the Docker image, a node that starts with a definitions file
+    // gets the default user and the default virtual host only if this file lists them. The testkit adds only its user
     // `testkit`.
     /** The user of the testkit's own clients, if definitions bring the users. This is also its password. */
     public static final String OWN_USER = "testkit";
@@ -132,8 +132,8 @@ public final class RabbitConfig {
         all.add("frame_max", ConfigType.INT, "131072", ConfigRule.between(LEAST_FRAME_BYTES, MOST_MESSAGE_BYTES));
         all.add("handshake_timeout", ConfigType.INT, "10000", ConfigRule.atLeast(1));
         all.add("heartbeat", ConfigType.INT, "60", ConfigRule.between(0, MOST_INT16));
-        // Reference rabbitmq#times-and-behaviour: `max_message_size` can be | up to 512 MiB |
-        // [lower](limits.md#rabbitmq)
+        // Reference rabbitmq#times-and-behaviour: `max_message_size` can be | up to 512 MiB | up to 64 MiB, or [less
+        // with a small heap](limits.md#rabbitmq)
         all.add("max_message_size", ConfigType.INT, "16777216", ConfigRule.between(1, MOST_MESSAGE_BYTES));
         // Reference rabbitmq#times-and-behaviour: `net_ticktime`, after which a silent node is down | 60 s | 2 s
         all.add("net_ticktime", ConfigType.INT, "2", ConfigRule.atLeast(1));

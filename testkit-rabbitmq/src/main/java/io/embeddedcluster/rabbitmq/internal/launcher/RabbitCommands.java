@@ -33,21 +33,26 @@ final class RabbitCommands {
     }
 
     private void addTo(CommandTable commands) {
-        // Reference rabbitmq#commands-of-the-stand-alone-program: `leader orders`, `queue orders`, `messages orders` |
-        // print the leader, the state, or the messages of this queue
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `leader orders` | prints the leader of this queue
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `queue orders` | prints the state of this queue
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `messages orders` | prints the messages in this queue
         commands.ask("leader <queue>", 1, words -> rabbit.leaderOf(words.get(0)).name());
         commands.ask("queue <queue>", 1, words -> Json.of(rabbit.queue(words.get(0))));
         commands.ask("messages <queue>", 1, words -> Json.of(rabbit.messages(words.get(0))));
         // Reference rabbitmq#commands-of-the-stand-alone-program: `http rabbit-2` | prints the URL of the management
         // API of this node
         commands.ask("http <node>", 1, words -> rabbit.managementUrl(node(words.get(0))));
-        // Reference rabbitmq#commands-of-the-stand-alone-program: `await recovered`, `await empty orders` | wait until
-        // the cluster has recovered from its faults, or until this queue is empty
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `await recovered` | waits until the cluster has
+        // recovered from its faults
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `await empty orders` | waits until this queue is
+        // empty
         commands.askWithMore("await recovered | empty <queue>", 1, this::await);
         // Reference rabbitmq#commands-of-the-stand-alone-program: `nack rabbit-1 once` | makes this node refuse one
         // published message
-        // Reference rabbitmq#commands-of-the-stand-alone-program: `memory-alarm rabbit-1`, `disk-alarm rabbit-1` |
-        // raise an alarm on this node, which blocks publishers
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `memory-alarm rabbit-1` | raises a memory alarm on
+        // this node, which blocks publishers
+        // Reference rabbitmq#commands-of-the-stand-alone-program: `disk-alarm rabbit-1` | raises a disk alarm on this
+        // node, which blocks publishers
         new RequestFaultCommands(this::requests).addTo(commands);
         commands.askWithMore(
                 "nack <node> [<choice>...]",

@@ -29,8 +29,8 @@ record Listing(Map<String, String> query) {
     @Limit("RabbitMQ")
     private static final int MOST_PAGE_SIZE = 500;
 
-    // Reference rabbitmq#the-management-api: Lists take `columns`, `sort`, `sort_reverse`, `page`, `page_size`, `name`
-    // and `use_regex`.
+    // Reference rabbitmq#the-management-api: A request for a list, such as `/api/queues`, takes the query parameters
+    // `columns`, `sort`, `sort_reverse`, `page`, `page_size`, `name` and `use_regex`.
     JsonElement of(List<JsonObject> entries) {
         Comparator<JsonObject> order = by(query.getOrDefault("sort", "vhost"))
                 .thenComparing(by("vhost"))

@@ -77,8 +77,8 @@ final class QueueEndpoints {
         leader.ifPresent(
                 known -> Json.add(reports.addTotals(entry, List.of(queue)), "consumers", known.consumerCount()));
         if (!queue.isQuorum()) {
-            // Reference rabbitmq#differences-of-the-management-api: With release 3.13 or 4.3, the API has the fields of
-            // 4.2, plus `slave_nodes`.
+            // Reference rabbitmq#differences-of-the-management-api: Even if you set `rabbitVersion` to 3.13 or 4.3, our
+            // API has the fields of RabbitMQ 4.2, plus `slave_nodes`.
             if (!queue.mirrors().isEmpty()) {
                 Json.add(entry, "slave_nodes", names(queue.mirrors()));
             }

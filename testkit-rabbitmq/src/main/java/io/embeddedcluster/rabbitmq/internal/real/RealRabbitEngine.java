@@ -140,9 +140,10 @@ public final class RealRabbitEngine extends RabbitEngine implements ProcessEngin
         return EngineChoice.REAL;
     }
 
-    // Reference rabbitmq#real-nodes: not supported | power loss, slow nodes, faults of disks and clocks, events inside
-    // the nodes, planted bugs, [RabbitMQ's own faults by name](#faults-by-name), `messages(queue)`, a history,
-    // `rabbitVersion` and `plugins`
+    // Reference rabbitmq#real-nodes: not supported | power loss, slow nodes, faults of disks and clocks, faults that
+    // wait for an event inside a node, [planted bugs](../checks.md#prove-that-your-test-can-fail), [RabbitMQ's own
+    // faults by name](#faults-by-name), `messages(queue)`, a [history](../checks.md#histories), `rabbitVersion` and
+    // `plugins`
     @Override
     public Set<Capability> capabilities() {
         return ProcessEngine.capabilitiesWith(NodeCapability.WIPE);
@@ -221,8 +222,9 @@ public final class RealRabbitEngine extends RabbitEngine implements ProcessEngin
         return counts.size() == 1 && counts.get(0).isPresent();
     }
 
-    // Reference rabbitmq#real-nodes: `check()` | only counts messages, as the Javadoc of
-    // [`RabbitCluster`](../../testkit-rabbitmq/src/main/java/io/embeddedcluster/rabbitmq/RabbitCluster.java) explains
+    // Reference rabbitmq#real-nodes: `check()` | This method of
+    // [`RabbitCluster`](../../testkit-rabbitmq/src/main/java/io/embeddedcluster/rabbitmq/RabbitCluster.java) only
+    // counts messages, so it cannot detect duplicates or a wrong order
     @Override
     public CheckResult check() {
         return accounts.check(this::queue);

@@ -124,9 +124,9 @@ final class RelayedChannel {
         }
     }
 
-    // Reference rabbitmq#real-nodes: `nack()` | The testkit's proxy sends the nack in place of the node. A transaction
-    // has no nacks, so there the proxy closes the connection instead, and notes this in the [log of
-    // events](README.md#words)
+    // Reference rabbitmq#real-nodes: the fault `nack()` | The testkit's proxy sends the nack in place of the node. AMQP
+    // has no nacks in a transaction. So on a transactional channel, the proxy closes the connection instead, and notes
+    // this in the [log of events](README.md#words)
     private void published(Publication complete) {
         if (complete.twist() == Twist.DOUBLED) {
             complete.message().frames().forEach(connection::toServer);

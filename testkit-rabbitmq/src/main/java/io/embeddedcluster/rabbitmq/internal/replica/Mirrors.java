@@ -113,8 +113,9 @@ final class Mirrors {
     }
 
     // Reference rabbitmq#differences-from-rabbitmq-313: with the default config, the smaller side of a network split |
-    // still declares queues, starts nodes and promotes mirrors, so a split can lose confirmed messages | does none of
-    // these. Because our nodes cannot imitate this loss, they refuse mirrored queues unless you set `pause_minority`
+    // still declares queues, starts nodes and promotes mirrors, so a split can lose confirmed messages | cannot declare
+    // queues, start nodes or promote mirrors. So our nodes cannot imitate RabbitMQ's loss of messages, and refuse
+    // mirrored queues unless you set `pause_minority`
     /** Drops a copy that is no longer wanted, and asks for the queue if its node is down. */
     void adjust(QueueDefinition queue) {
         if (!queue.mirrors().contains(node.self())) {

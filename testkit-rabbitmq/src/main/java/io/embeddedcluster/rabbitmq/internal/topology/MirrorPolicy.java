@@ -37,8 +37,10 @@ public record MirrorPolicy(Table settings) {
         return settings.fields().get("ha-params") instanceof FieldValue.Array names ? names.texts() : List.of();
     }
 
-    // Reference rabbitmq#differences-from-rabbitmq-313: `sync_queue`, and a policy `ha-mode: nodes` that does not list
-    // the queue's present node | synchronise and move the queue | are not supported. The queue stays on its node
+    // Reference rabbitmq#differences-from-rabbitmq-313: `sync_queue` | synchronises the mirrors of a queue | is not
+    // supported
+    // Reference rabbitmq#differences-from-rabbitmq-313: a policy `ha-mode: nodes` that does not list the queue's
+    // present node | moves the queue | leaves the queue on its node
     /** {@return the running nodes that must have a mirror} The present mirrors keep their order, and come first. */
     public List<Integer> mirrors(int home, List<Integer> present, List<Integer> running) {
         Stream<Integer> candidates = Stream.concat(present.stream(), running.stream())

@@ -41,8 +41,8 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
     // Reference redis#faults-by-name: a write | `answer-loading` | the server refuses the write with the error
     // `LOADING`
     // Reference redis#faults-by-name: an [effect](../checks.md#effects) that the application reports, such as a
-    // shipment | `expire-keys` | all keys with at most a minute to live expire, as if the application had paused for
-    // this time
+    // shipment | `expire-keys` | all keys with at most a minute to live expire, as if the application had paused for a
+    // minute
     List<FaultType> all() {
         Predicate<String> writes = api -> adapter.traffic().role(api).isWrite();
         List<FaultType> faultTypes = new ArrayList<>(List.of(
@@ -109,14 +109,16 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
 
     // Reference redis#faults-by-name: a write, or a command that receives a message | `lose-data` | a single Redis
     // server restarts empty, without its keys, consumer groups and scripts
-    // Reference redis#faults-by-name: An exploration tries `lose-data` in two situations: you ask for it with
-    // [`also`](../explore.md#choose-the-faults), or [the exploration has turned on persistence for a Redis
-    // container](drop-in.md#redis) that has none.
+    // Reference redis#faults-by-name: To let an exploration try `lose-data`, name this fault in the attribute
+    // [`also`](../explore.md#choose-the-faults).
+    // Reference redis#faults-by-name: If your test starts a [Redis container](drop-in.md#redis) without persistence, an
+    // exploration tries `lose-data` by default. The reason is that the exploration turns on the append-only file, so an
+    // ordinary restart no longer empties this Redis.
     // Reference redis#faults-by-name: A Redis without persistence does not need `lose-data`, because each kill already
     // empties it. A Redis Cluster and a server with replicas never get this fault.
-    // Reference redis#faults-by-name: After `lose-data`, your test is expected to miss the lost data, and this alone is
-    // no bug. The testkit reports a bug only if the application never works again. For example, Redis keeps answering
-    // `NOGROUP` or `NOSCRIPT` until the test ends, or no client receives the new messages.
+    // Reference redis#faults-by-name: The fault `lose-data` empties Redis, so even a correct application can fail its
+    // test. The testkit therefore reports a bug only if the application never works again. For example, Redis keeps
+    // answering `NOGROUP` or `NOSCRIPT` until the test ends, or no client receives the new messages.
     /** The data is gone at any moment, so a read shows nothing that a write or a receipt does not show. */
     private FaultType loseData() {
         Set<RequestRole> work = Set.of(RequestRole.WRITES, RequestRole.SENDS, RequestRole.RECEIVES);

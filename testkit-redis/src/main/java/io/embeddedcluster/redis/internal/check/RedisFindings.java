@@ -55,8 +55,10 @@ public final class RedisFindings {
         this.causes = new CauseSearch(journal.entries(), CAUSES, Set.of());
     }
 
-    // Reference redis#findings-of-a-history: `two-masters`, `diverged-replica` | the servers have [broken a
-    // guarantee](kafka-catalogue.md#anomalies)
+    // Reference redis#findings-of-a-history: `two-masters` | two replicas have won the election for the same slot in
+    // the same epoch
+    // Reference redis#findings-of-a-history: `diverged-replica` | a replica has caught up with its master, but has
+    // different data
     /**
      * Returns the findings, the most serious first.
      *

@@ -32,8 +32,8 @@ final class RedisCommands {
     }
 
     private void addTo(CommandTable commands) {
-        // Reference redis#commands-of-the-stand-alone-program: `master cart:1`, `slot cart:1` | print the master that
-        // has this key, or the slot of this key
+        // Reference redis#commands-of-the-stand-alone-program: `master cart:1` | prints the master that has this key
+        // Reference redis#commands-of-the-stand-alone-program: `slot cart:1` | prints the slot of this key
         // Reference redis#commands-of-the-stand-alone-program: `replicas redis-1` | prints the running replicas of this
         // master
         commands.ask("master <key>", 1, words -> redis.masterOf(words.get(0)).name());
@@ -46,12 +46,18 @@ final class RedisCommands {
                         .collect(Collectors.joining(" ")));
         commands.askWithMore("await served | replicated | recovered | master <slot>", 1, this::await);
         new RequestFaultCommands(this::requests).addTo(commands);
-        // Reference redis#commands-of-the-stand-alone-program: `answer`, `moved` | make a server answer a command with
-        // an error of your choice, or with the redirection `MOVED`
-        // Reference redis#commands-of-the-stand-alone-program: `freeze-topology` | makes a server keep describing the
-        // cluster as it is now
-        // Reference redis#commands-of-the-stand-alone-program: `move-slot`, `fail-over`, `lag-replica` | begin to move
-        // a slot to another master, hand the role of a master to a replica, or delay the replication to a replica
+        // Reference redis#commands-of-the-stand-alone-program: `answer <node> <command> <error>` | makes the node
+        // answer this Redis command with this error
+        // Reference redis#commands-of-the-stand-alone-program: `moved <node> <command> <key> <target>` | makes the node
+        // redirect this Redis command for this key to the target node, with `MOVED`
+        // Reference redis#commands-of-the-stand-alone-program: `freeze-topology redis-1` | makes this node keep
+        // describing the cluster as it is now
+        // Reference redis#commands-of-the-stand-alone-program: `move-slot 42 redis-2` | begins to move this slot to
+        // this master
+        // Reference redis#commands-of-the-stand-alone-program: `fail-over redis-1` | lets a replica take over from this
+        // master
+        // Reference redis#commands-of-the-stand-alone-program: `lag-replica redis-4 2s` | delays the replication to
+        // this replica by 2 s
         // Reference redis#commands-of-the-stand-alone-program: `evict lock:*` | evicts the keys that match this pattern
         commands.askWithText(
                 "answer <node> <command> <error>",
@@ -90,10 +96,13 @@ final class RedisCommands {
                         .description());
     }
 
-    // Reference redis#commands-of-the-stand-alone-program: `await served`, `await replicated` | wait until clients can
-    // read and write all keys, or until each replica has all data of its master
-    // Reference redis#commands-of-the-stand-alone-program: `await recovered`, `await master 42` | wait until the
-    // servers have recovered from their faults, or until a master serves this slot
+    // Reference redis#commands-of-the-stand-alone-program: `await served` | waits until clients can read and write all
+    // keys
+    // Reference redis#commands-of-the-stand-alone-program: `await replicated` | waits until each replica has all data
+    // of its master
+    // Reference redis#commands-of-the-stand-alone-program: `await recovered` | waits until the servers have recovered
+    // from their faults
+    // Reference redis#commands-of-the-stand-alone-program: `await master 42` | waits until a master serves the slot 42
     private String await(List<String> words) {
         CommandTable conditions = new CommandTable("condition");
         conditions.order("served", 0, none -> redis.await().isServed());

@@ -101,11 +101,11 @@ public final class RealRedisEngine extends ServersEngine implements ProcessEngin
         return RedisProgram.REAL;
     }
 
-    // Reference redis#real-servers: The testkit refuses power loss, `wipe()`, `lose-data`, slow nodes,
-    // faults of disks and clocks, events inside the servers,
-    // `freezeTopology()`, `evict`, `lostWrites()` and a [history](../checks.md#histories).
-    // Reference redis#real-servers: Without a history, the testkit does not know the jobs in a list or stream, so it
-    // cannot [check that each job was done](../checks.md#effects).
+    // Reference redis#real-servers: With real servers, the testkit refuses power loss, `wipe()`, `lose-data`, slow
+    // nodes, faults of disks and clocks, `freezeTopology()`, `evict`, `lostWrites()` and a
+    // [history](../checks.md#histories). A fault cannot wait for an event inside a real server.
+    // Reference redis#real-servers: With real servers, the testkit does not know which jobs a list or stream has
+    // received. So it cannot [check that each job was done](../checks.md#effects).
     @Override
     public Set<Capability> capabilities() {
         return ProcessEngine.capabilitiesWith();

@@ -77,8 +77,8 @@ final class Handover {
         }
     }
 
-    // Reference redis#cluster-and-sentinels: `FAILOVER` turns a master into a replica of its successor. If it then
-    // cannot reach this successor, our server stays a replica. Redis makes it a master again.
+    // Reference redis#cluster-and-sentinels: `FAILOVER` turns a master into a replica of its successor. If the old
+    // master then cannot reach this successor, it stays a replica in the testkit. In Redis, it becomes a master again.
     private void handOver(ReplicaLink replica) {
         replication.follow(replica.host(), (int) replica.port(), true);
         // The writes that have waited now get an error.

@@ -94,7 +94,7 @@ final class WatchedServer extends Peer {
     /** Makes a server follow the master. First the sentinel waits, because its own configuration can be out of date. */
     private void correct() {
         WatchedServer master = sentinel.master();
-        // Reference redis#clients-under-faults: If sentinels have replaced a master that was cut off, this master
+        // Reference redis#clients-under-faults: If sentinels have replaced a master that was cut off, the old master
         // accepts writes until about a second after the network has healed.
         long patienceMillis = reportsMaster() ? 4 * spec.helloMillis() : spec.failoverTimeoutMillis();
         if (!isChosenMaster()

@@ -24,7 +24,8 @@ public final class ClusterAdmin {
         core.heartbeats().meet(address, newId.get());
     }
 
-    // Reference redis#cluster-and-sentinels: `CLUSTER FORGET` acts only on one node.
+    // Reference redis#cluster-and-sentinels: After `CLUSTER FORGET`, only the node that got the command forgets the
+    // named node.
     /** Removes a node from the table of this node. */
     public void forget(String id) {
         KnownNode node = require(id, "Unknown node ");

@@ -23,8 +23,8 @@ public final class Topics implements Copied {
         this.file = file;
     }
 
-    // Reference rocketmq#brokers-and-routes: the topics of a new broker | include about ten system topics | `TBW102`,
-    // the topic for replies, and the declared topics
+    // Reference rocketmq#brokers-and-routes: the topics of a new broker | include about ten system topics | are
+    // `TBW102` (for automatic topic creation), the topic for replies, and the topics that your test declares
     void recover(NodeSetup setup) {
         file.read().ifPresentOrElse(this::load, () -> {
             byName.put(SystemTopics.REPLIES, TopicConfig.of(SystemTopics.REPLIES, 1));

@@ -109,9 +109,9 @@ final class RocketMqAdapter extends SystemAdapter {
                 : Stream.empty();
     }
 
-    // Reference rocketmq#shorter-timers: With these short timers, a message can use up its retries during a [fault that
-    // lasts minutes](faults-by-name.md#long-faults), which would not happen in production. So an exploration reports
-    // neither a bug nor a pass for such a run.
+    // Reference rocketmq#shorter-timers: With our short timers, a message can use up its retries during a [fault that
+    // lasts minutes](faults-by-name.md#long-faults). This would not happen in production. So if your test then fails,
+    // an exploration reports neither a bug nor a pass.
     @Override
     public long givenUpCount() {
         return findings(MessageLedger.ABANDONED).count()

@@ -31,8 +31,8 @@ final class Unsupported {
         return Optional.empty();
     }
 
-    // Reference rocketmq#what-is-not-supported: The gRPC client and TLS: the node closes the connection, with a message
-    // that says what to do.
+    // Reference rocketmq#what-is-not-supported: The gRPC client and TLS: the node closes such a connection, and logs a
+    // warning that says what to do.
     /** No frame begins with one of these bytes, because it would be too long. */
     static Optional<String> adviceOnConnection(byte firstByte) {
         return switch (firstByte) {

@@ -123,9 +123,9 @@ public final class Members {
     }
 
     // Reference rocketmq#rocketmqs-java-client: After a fault, a consumer of `rocketmq-client` 5 in rare cases opens
-    // two connections, and the broker mistakes it for two consumers. It then reads only half of its queues for two
-    // minutes. To shorten this time, give the client a short heartbeat interval, and set `channelExpiredTimeout=5000`
-    // in `config`.
+    // two connections, and the broker mistakes it for two consumers. The consumer then reads only half of its queues
+    // for two minutes. To shorten this time, give the client a short heartbeat interval, and set
+    // `channelExpiredTimeout=5000` in `config`.
     void heardFrom(Client client) {
         Timers.Timer earlier =
                 expiries.put(client, host.timers().scheduleLoosely(expiry, () -> client.close("no heartbeat")));

@@ -22,9 +22,11 @@ record RocketMqCommands(RocketMqCluster rocket) {
         CommandTable conditions = new CommandTable("condition");
         conditions.order("recovered", 0, none -> rocket.await().isRecovered());
         CommandTable commands = new CommandTable("command");
-        // Reference rocketmq#commands-of-the-stand-alone-program: `master broker-a`, `messages orders`, `dead-letters
-        // shipping` | print the master of a group of brokers, the messages of a topic, or the dead letters of a
-        // consumer group
+        // Reference rocketmq#commands-of-the-stand-alone-program: `master broker-a` | prints the master of this group
+        // of brokers
+        // Reference rocketmq#commands-of-the-stand-alone-program: `messages orders` | prints the messages of this topic
+        // Reference rocketmq#commands-of-the-stand-alone-program: `dead-letters shipping` | prints the dead letters of
+        // this consumer group
         commands.ask("master <group>", 1, words -> rocket.masterOf(words.get(0)).name());
         commands.ask("messages <topic>", 1, words -> Json.of(rocket.messages(words.get(0))));
         commands.ask("dead-letters <consumer-group>", 1, words -> Json.of(rocket.deadLetters(words.get(0))));

@@ -129,9 +129,9 @@ final class Transactions {
         }
     }
 
-    // Reference rocketmq#messages-and-transactions: an open transaction is due for its check, but its half message is
-    // stored behind that of a transaction that is not due yet | the check waits until the other transaction is due or
-    // has ended | the broker checks the transaction at once
+    // Reference rocketmq#messages-and-transactions: an open transaction is due for its check, but an earlier
+    // transaction in the broker's queue of half messages is not due yet | the check waits until the earlier transaction
+    // is due or has ended | the broker checks the transaction at once
     private void checkLater() {
         if (!isCheckDue && !open.isEmpty()) {
             isCheckDue = true;

@@ -65,8 +65,8 @@ public final class Replica implements Replication {
     }
 
     // Reference rocketmq#effects-of-the-settings: `enableControllerMode=false` | There is no failover: the first broker
-    // of a group is always the master, and the group accepts no sends while this broker is down. The master waits for a
-    // slave before it confirms a send only with `brokerRole=SYNC_MASTER` and `inSyncReplicas=2`
+    // of a group is always the master, and the group accepts no sends while this broker is down. To make the master
+    // wait for a slave before it confirms a send, you must set `brokerRole=SYNC_MASTER` and `inSyncReplicas=2`
     private void takeFixedRole() {
         NodeName first = broker.setup().layout().brokersOf(broker.group()).get(0);
         if (first.equals(host.name())) {

@@ -39,7 +39,8 @@ public enum Level {
         // the subject to `NONE`.
         List<Version> compared = this == NONE ? List.of() : earlier;
         List<String> obstacles = new ArrayList<>();
-        // Reference schema-registry#compatibility: A new version in another schema language is incompatible.
+        // Reference schema-registry#compatibility: A new version is incompatible if it changes the schema type, as from
+        // Avro to Protobuf.
         for (Version version : compared) {
             if (version.content().type().equals(type)) {
                 compare(candidate, version, resolver.parse(version.content()), obstacles);

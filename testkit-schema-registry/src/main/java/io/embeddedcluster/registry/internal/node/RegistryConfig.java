@@ -45,8 +45,8 @@ public record RegistryConfig(Level level, Duration storeTimeout, List<String> us
         // Confluent's registry waits 500 ms
         definitions.add(STORE_TIMEOUT, ConfigType.INT, "5000", ConfigRule.atLeast(1));
         // Reference schema-registry#configs: `authentication.users` | none | the users, as a comma-separated list of
-        // `name:password`. Each request then needs HTTP Basic authentication. `clientProperties()` has the first user
-        // as `basic.auth.user.info`, but a Spring application keeps its own login
+        // `name:password`. Each request then needs HTTP Basic authentication. `cluster.clientProperties()` sets
+        // `basic.auth.user.info` to the first user. The testkit does not change this property in a Spring application
         definitions.add(USERS, ConfigType.LIST, "", ConfigRule.NONE);
         // Reference schema-registry#configs: `port` | any free port | the port of the registry. Do not set it in an
         // annotation: chaos tests and explorations start several clusters, whose registries cannot share one port

@@ -81,8 +81,8 @@ public final class SchemaTopic {
                         StandardCharsets.UTF_8.decode(given.duplicate()).toString()));
     }
 
-    // Reference schema-registry#containers: In a container of Confluent or Redpanda, the registry creates the topic
-    // `_schemas` at its first write.
+    // Reference schema-registry#containers: If the registry replaces a Confluent or Redpanda container, it creates the
+    // topic `_schemas` at its first write.
     /**
      * Writes all changes or no change. The first write creates a missing topic.
      *

@@ -17,8 +17,8 @@ import org.springframework.util.ReflectionUtils;
 record HeldBeans(ApplicationBeans beans) {
 
     // Reference spring#limits-of-the-second-replica: The testkit does not try the fault if the test uses a
-    // `MeterRegistry`, a `PollableChannel` or `ApplicationEvents`. These objects collect results that the testkit
-    // cannot read.
+    // `MeterRegistry`, a `PollableChannel` or `ApplicationEvents`. The testkit cannot read these objects, so it would
+    // miss the results that the second context puts there.
     /** These objects of libraries collect results, which {@link BeanState} cannot read. */
     private static final List<String> UNREADABLE = List.of(
             "io.micrometer.core.instrument.MeterRegistry",

@@ -53,8 +53,9 @@ final class ListenerKill {
         }
     }
 
-    // Reference spring#kills: Kafka's producers lose the records that they have not sent yet. They keep them if one of
-    // these records comes from the test, because the test would otherwise lose its input.
+    // Reference spring#kills: Kafka's producers lose the records that they have not sent yet. But if the test itself
+    // has produced one of these records, the producers keep all of them, because the test would otherwise lose its
+    // input.
     /** Closes the producers of Kafka with their unsent records. The next send gets a new producer. */
     static void resetProducers(ApplicationContext context) {
         callInterrupted("reset", ClusterBeans.ofType(context, "org.springframework.kafka.core.ProducerFactory"));

@@ -145,8 +145,9 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
     }
 
     // Reference spring#restarts: a bean does not work after `stop()` and a second `start()` | This is not a bug,
-    // because production never starts a stopped bean again. If the test also fails after a restart of the idle beans,
-    // the testkit lists the run as [not judged](../explore-results.md#not-judged)
+    // because production never starts a stopped bean again. To detect this, an extra run restarts the beans before the
+    // test begins. If the test fails in this run too, the testkit lists the run as [not
+    // judged](../explore-results.md#not-judged)
     // Reference spring#restarts: the `start()` of a bean throws, or its `stop()` takes longer than
     // `spring.lifecycle.timeout-per-shutdown-phase` | The run breaks off. The testkit reports no bug, and the summary
     // lists the run under "no result"

@@ -27,10 +27,11 @@ record Replacement(TestContext test, ApplicationBeans first) {
     private static final String IS_REPLACED = Replacement.class.getName();
 
     // Reference spring#a-new-context: An exploration tries the fault just before the application writes to a server, or
-    // just after a commit or an acknowledgement. This call first hangs for six seconds.
+    // just after a commit or an acknowledgement. The testkit blocks this request for six seconds, and then crashes the
+    // application.
     // Reference spring#a-new-context: The testkit [stops the listeners](#kills), drops the tasks of the executors,
-    // stops the `Lifecycle` beans, and destroys the beans of your own classes. So `@PreDestroy` runs, but reaches no
-    // server.
+    // stops the `Lifecycle` beans, and destroys the beans of your own classes. Their `@PreDestroy` methods run, but can
+    // save nothing, because no server is reachable meanwhile.
     /**
      * Ends all work of the application. No server is reachable meanwhile, so the code for an orderly shutdown saves nothing.
      *
@@ -57,9 +58,8 @@ record Replacement(TestContext test, ApplicationBeans first) {
                         .forEach(bean -> first.factory().destroyBean(name, bean)));
     }
 
-    // Reference spring#a-new-context: The new context takes over the servers, the data sources and the mocks, as [a
-    // second replica](#the-second-replica) does. Unlike a replica, it keeps the ids of the old context, such as
-    // `group.instance.id`.
+    // Reference spring#a-new-context: After the crash, the testkit starts a new Spring context. It uses the servers,
+    // the data sources and the mocks of the old context, and keeps its ids, such as `group.instance.id`.
     // Reference spring#a-new-context: the new context cannot start, or listens to another group, topic or queue than
     // the old context | The run breaks off. The testkit reports no bug, and the summary lists the run under "no result"
     @SuppressWarnings("ReferenceEquality") // only the same object counts
@@ -78,8 +78,8 @@ record Replacement(TestContext test, ApplicationBeans first) {
         return second;
     }
 
-    // Reference spring#a-new-context: The testkit injects the new beans into the fields of the test. After the test
-    // method, both contexts close.
+    // Reference spring#a-new-context: The testkit injects the beans of the new Spring context into the fields of the
+    // test. After the test method, the old and the new context close.
     // Reference spring#a-new-context: the test keeps a bean of the old context in a parameter, in a final field or as a
     // spy, or has put values into a bean of the application | The test cannot work with a new context. So the testkit
     // reports no bug, and lists the run as [not judged](../explore-results.md#not-judged)

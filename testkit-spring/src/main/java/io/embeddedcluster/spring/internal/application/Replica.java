@@ -51,8 +51,8 @@ final class Replica {
         return first.context().getParent() == null && held.areReadable() && findsWork();
     }
 
-    // Reference spring#limits-of-the-second-replica: The fault cannot reveal a bug in a scheduled job that does not run
-    // in the first three seconds of the second context.
+    // Reference spring#limits-of-the-second-replica: The fault can reveal a bug in a scheduled job only if the second
+    // context runs this job within its first three seconds.
     private boolean findsWork() {
         return OrderlyStop.listenersOf(first).findAny().isPresent()
                 || OrderlyStop.hasOwnParts(first)
@@ -63,11 +63,12 @@ final class Replica {
                                 .isEmpty());
     }
 
-    // Reference spring#the-second-replica: The testkit holds back a write of your application until the second context
-    // has run for three seconds, but at most for 20 s. So the second copy can do the same work before the first copy
-    // has finished it.
-    // Reference spring#the-second-replica: If the write is a PostgreSQL statement in auto-commit mode, it runs at once,
-    // and only its commit waits. So both copies can claim the same rows if the statement lacks `FOR UPDATE`.
+    // Reference spring#the-second-replica: The testkit delays a write of the first context until the second context has
+    // run for three seconds, but at most for 20 s. Meanwhile, the second context can do the work that the first context
+    // has not finished.
+    // Reference spring#the-second-replica: The testkit delays a write of the first context. For a PostgreSQL statement
+    // in auto-commit mode, it delays only the commit. The second context does not see the change yet, so it can claim
+    // the same rows if the statement lacks `FOR UPDATE`.
     /** {@return a function that closes the second context} The fault calls it when both contexts have done their work. */
     Runnable start(TestContext test) {
         ApplicationBeans second =
@@ -146,9 +147,9 @@ final class Replica {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    // Reference spring#second-replica-without-a-result: the second context has changed a field or called a spy, in a
-    // bean that the test can reach, perhaps through a controller. The test sees only the bean of the first context, so
-    // it would miss this change | let the test read its result from a server, a mock or [a bean that belongs to the
+    // Reference spring#second-replica-without-a-result: the second context has stored a result in a field of a bean, or
+    // has called a spy. The test reads this bean, directly or through a controller, but only in the first context, so
+    // it would miss the result | let the test read its result from a server, a mock or [a bean that belongs to the
     // test](#beans-of-the-test)
     private void requireSameMemory(ApplicationBeans second) {
         Map<String, Object> memory = held.memoryIn(second.factory());

@@ -57,9 +57,8 @@ final class SpringApplication extends HostedApplication {
     // and Kafka Streams, Spring Cloud Stream and your own threads go on.
     // Reference spring#kills: Fields and executors keep their contents. To test a crash that loses this state too, use
     // the fault [`replace-context`](#a-new-context).
-    // Reference spring#kills: If your application lies in the main sources, the crash spares the listeners that belong
-    // to the test. These are the listeners in the test sources, and in [a module of test
-    // helpers](exploration.md#modules).
+    // Reference spring#kills: The crash spares the listeners in your test sources and in [a module of test
+    // helpers](exploration.md#modules), provided that your application lies in the main sources.
     private Runnable killListeners(boolean dropsUnsentRecords) {
         ListenerContainers containers = beans().containers();
         List<Lifecycle> running =
@@ -95,14 +94,15 @@ final class SpringApplication extends HostedApplication {
         return OrderlyStop.hasOwnParts(beans());
     }
 
-    // Reference spring#restarts: `@PreDestroy` | The restart does not call these methods, and empties no field. So it
-    // cannot show that a real shutdown loses the work which a bean without a `stop()` keeps in memory
+    // Reference spring#restarts: `@PreDestroy` | The restart does not call these methods, and empties no field. If a
+    // bean has no `stop()` and keeps work in memory, a real shutdown loses this work. The restart does not reveal this
+    // bug
     // Reference spring#restarts: a bean saves its last work only in `@PreDestroy`, and clears its memory in `start()` |
     // You can get a false bug report. This restart does not call `@PreDestroy`, so the work is lost, although a real
     // shutdown would save it
     // Reference spring#restarts: the test calls a stopped bean, which silently drops the call | You can get a false bug
-    // report. Usually the test waits during the restart. But it can make such a call if it has further threads, or if
-    // the testkit [cannot extend its waits](exploration.md#the-hold)
+    // report. This is rare, because the testkit restarts the beans while the test is waiting. It can happen if the test
+    // has further threads, or if the testkit [cannot extend the wait](exploration.md#the-hold)
     @Override
     public Runnable stop(Runnable lastWork) {
         Replacement.requireFirstContext(test);
@@ -117,8 +117,9 @@ final class SpringApplication extends HostedApplication {
         return test.getApplicationContext().getParent() == null;
     }
 
-    // Reference spring#a-new-context: the test is not in a wait when the new context should start, for example because
-    // the test itself has made the call that hangs | The testkit does not replace the context in this run
+    // Reference spring#a-new-context: the test is busy when the application should crash, for example because the fault
+    // has blocked a request on the thread of the test | The testkit skips the crash in this run, because it replaces
+    // the context only while the test waits for a result
     // Reference spring#a-new-context: the application keeps its results only in memory | The testkit reports a bug,
     // because a crash in production would lose these results too
     @Override

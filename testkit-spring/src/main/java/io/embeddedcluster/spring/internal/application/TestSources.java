@@ -31,8 +31,8 @@ final class TestSources {
         this.isApplicationOutsideOfHelpers = !configurations.stream().allMatch(this::isTestCode);
     }
 
-    // Reference spring#beans-of-the-test: the test sources or [a module of test helpers](exploration.md#modules). This
-    // does not apply if the application itself lies in these sources
+    // Reference spring#beans-of-the-test: the test sources or [a module of test helpers](exploration.md#modules). But
+    // the sources that contain your `@SpringBootApplication` class count as the application
     /** {@return whether a class comes from the sources of the tests or of their helpers, although the application has other sources} */
     boolean have(Class<?> type) {
         return isApplicationElsewhere && (isBesideTest(type) || (isApplicationOutsideOfHelpers && isTestCode(type)));

@@ -24,8 +24,8 @@ record ApplicationLogin(ConfigurableEnvironment environment, ClientAccess access
     }
 
     // Reference spring#kafka: a login with a client certificate | The testkit gives your application the certificate of
-    // the user that the test declares. Declare only one user, because the testkit does not guess among several. Add
-    // further users with `cluster.users().add(…)`
+    // the user that the test declares. Declare only this user, because the testkit does not guess which user is your
+    // application. If the test needs further users, add them at run time with `cluster.users().add(…)`
     /** The certificates of the users are new in each cluster, so the testkit must give one to the application. It must not guess which one. */
     void requireOneCertificate() {
         if (access.showsCertificates() && !access.needsLogin() && access.users().size() > 1 && !isAlwaysKept()) {

@@ -24,9 +24,10 @@ record BrokerUrl(boolean failsOver, List<String> inner, List<String> outer) {
     private static final Pattern DROPPED = Pattern.compile(
             "(sslEnabled|([a-z]+\\.)*(verifyHostName|enabledProtocols|enabledCipherSuites)|create|broker\\.[^=]+)=.*|");
 
-    // Reference spring#activemq: `spring.artemis.broker-url`, `spring.activemq.broker-url` | Give the test your URL of
-    // production, because options such as `failover:` or `ha=true` decide what happens after a fault. The testkit keeps
-    // these options, drops TLS, and replaces the addresses, also those of an embedded broker
+    // Reference spring#activemq: `spring.artemis.broker-url`, `spring.activemq.broker-url` | In the test, set the same
+    // URL as in production, because options such as `failover:` or `ha=true` decide what happens after a fault. The
+    // testkit keeps these options, drops TLS, and replaces each address in the URL, even the address of an embedded
+    // broker
     static BrokerUrl parse(String url) {
         boolean failsOver = url.startsWith("failover:");
         Matcher list = LIST.matcher(url);

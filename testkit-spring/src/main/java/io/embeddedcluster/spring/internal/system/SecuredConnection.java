@@ -21,9 +21,10 @@ import org.springframework.core.env.EnumerablePropertySource;
  */
 final class SecuredConnection extends EnumerablePropertySource<Supplier<Cluster>> {
 
-    // Reference spring#kafka: `spring.kafka.ssl.bundle` and the similar properties of single clients | The testkit sets
-    // these properties to its own SSL bundle, `embedded-cluster`. So your code must read the name of the bundle from
-    // the property. The files of your own bundle need not exist
+    // Reference spring#kafka: `spring.kafka.ssl.bundle`, `spring.kafka.producer.ssl.bundle` and the like | If the
+    // cluster has TLS, the testkit overwrites these properties with the name of its own SSL bundle, `embedded-cluster`.
+    // So your code must read the name from the property, and must not hard-code it. The files of your own bundle need
+    // not exist
     private static final String BUNDLE = "embedded-cluster";
 
     /** A property of one kind of client has priority over the property of all clients. */

@@ -36,8 +36,8 @@ final class SqlAdapter extends SystemAdapter {
         this.node = node;
     }
 
-    // Reference databases#h2-in-memory: No fault hits the login of a Spring `DataSource`. Spring creates the tables in
-    // H2 only if the login succeeds, whereas in production the tables exist already.
+    // Reference databases#h2-in-memory: No fault hits the login of a Spring `DataSource`. After a failed login, Spring
+    // would not create the tables in H2, whereas in production the tables exist already.
     /** Spring creates the tables of H2 only if its first login succeeds. In production, the tables exist before the start. */
     private static boolean isStandIn(SqlEngine engine) {
         return engine.isAutomatic() && engine.url().dialect() == Dialect.H2;
@@ -68,9 +68,10 @@ final class SqlAdapter extends SystemAdapter {
     }
 
     // Reference databases#in-an-exploration: To save time, an exploration moves the JVM's clock forward while your
-    // application is idle. The clock of the database does not move with it. So if a statement has `now()` in a `WHERE`,
-    // the exploration runs in real time, without [long faults](faults-by-name.md#long-faults). If your application
-    // compares its clock with the database's clock in another way, [ask for real time](exploration.md#slower-modes).
+    // application is idle. The clock of the database does not move with it, so the two clocks would disagree. So if a
+    // statement has `now()` in a `WHERE`, the exploration runs in real time, without [long
+    // faults](faults-by-name.md#long-faults). If your application compares its clock with the database's clock in
+    // another way, [ask for real time](exploration.md#slower-modes).
     @Override
     public Optional<String> againstSkippedTime() {
         return engine.useOfClock()
@@ -99,9 +100,11 @@ final class SqlAdapter extends SystemAdapter {
         return engine.facts();
     }
 
-    // Reference databases#faults-by-name: `lose-request`, `lose-answer` | `commit().loseRequest()`,
-    // `commit().loseAnswer()` | the connection breaks before the database gets the COMMIT, or after it has committed.
-    // The client gets the same error both times, so it cannot know whether its transaction is stored
+    // Reference databases#faults-by-name: `lose-request` | `commit().loseRequest()` | the connection breaks before the
+    // database gets the COMMIT
+    // Reference databases#faults-by-name: `lose-answer` | `commit().loseAnswer()` | the connection breaks after the
+    // database has committed. The client gets the same error as for a lost COMMIT, so it cannot know whether its
+    // transaction is stored
     // Reference databases#faults-by-name: `late-request` | `commit().hold()` | the COMMIT is delayed, so a later
     // transaction commits first. The COMMIT still arrives, even if its client has given up
     @Override
@@ -150,10 +153,10 @@ final class SqlAdapter extends SystemAdapter {
         return traffic().role(api) != RequestRole.NONE;
     }
 
-    // Reference databases#in-an-exploration: You must [ask for `read-only` with
+    // Reference databases#in-an-exploration: An exploration tries the fault `read-only` only if you [add it with
     // `also`](../explore.md#choose-the-faults), because only some databases fail over in this way. The fault comes
     // after a COMMIT. It proves something only if a connection from before the fault writes again. If this does not
-    // happen within 10 s, the run has no result.
+    // happen within 10 s, the run is [not judged](../explore-results.md#not-judged).
     /** A failover proves nothing unless an old connection writes again. */
     private void failOver(FaultContext context) {
         engine.failOver(context::isClosed);
@@ -162,12 +165,13 @@ final class SqlAdapter extends SystemAdapter {
         context.reportTarget(engine.hasRefusedWrite());
     }
 
-    // Reference databases#in-an-exploration: When the testkit numbers the requests, it skips those at which the error
-    // of a fault is impossible. So "call 2" in a report means the second request that could get the error.
+    // Reference databases#in-an-exploration: A bug report names the request that a fault has hit by a number, as in
+    // "call 2". This number counts only the requests that could get the error of this fault.
     // Reference databases#in-an-exploration: `deadlock` comes only at a statement that locks existing rows, and only if
     // its transaction has already written or locked another row.
-    // Reference databases#in-an-exploration: A real conflict needs two writers. So a run with `deadlock` or
-    // `serialization-failure` has no result, unless two connections have written before the fault.
+    // Reference databases#in-an-exploration: A real conflict needs two writers. So the testkit
+    // [judges](../explore-results.md#not-judged) a run with `deadlock` or `serialization-failure` only if two
+    // connections have written before the fault.
     /** A conflict needs a second writer. */
     private FaultType conflict(String name, String story, SqlError error, Predicate<EdgeRequest> isLikely) {
         return FaultType.before(name, 3, story, this::isStatement)

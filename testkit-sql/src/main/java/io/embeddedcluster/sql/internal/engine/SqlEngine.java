@@ -58,8 +58,10 @@ public final class SqlEngine extends LiveEngine {
         this.isAutomatic = isAutomatic;
         reader = new OwnConnection(database.login(), connection -> {});
         Set<Object> expecting = ConcurrentHashMap.newKeySet();
-        // Reference databases#in-an-exploration: While a statement waits for a lock, an exploration cannot [skip idle
-        // time](exploration.md#slower-modes). So a run with a fault that lasts minutes can end without a result.
+        // Reference databases#in-an-exploration: Some faults [last for minutes](faults-by-name.md#long-faults), and an
+        // exploration skips this time by moving the clock forward. It cannot move the clock while a statement waits for
+        // a database lock. The run would then take too long, so the testkit may abort it and list it as [not
+        // judged](../explore-results.md#not-judged).
         endOfFollowing = SkippedTime.followAnswers(
                 server.port(), server.dialect() != Dialect.POSTGRESQL, () -> !expecting.isEmpty());
         recording = new PlainRecording(journal()::tick);
@@ -112,15 +114,15 @@ public final class SqlEngine extends LiveEngine {
     }
 
     // Reference databases#in-an-exploration: If the testkit has [added the proxy by
-    // itself](../databases.md#where-the-link-comes-from), the exploration leaves the setup of your test alone: the
-    // writes of the test class before the first message to a broker.
+    // itself](../databases.md#where-the-link-comes-from), no fault hits the writes that your test class makes before
+    // the first message goes to a broker. The testkit takes these writes for the setup of your test.
     @Override
     public boolean isAutomatic() {
         return isAutomatic;
     }
 
-    // Reference databases#differences-from-a-direct-connection: The testkit cannot undo a commit or a write to MyISAM,
-    // so it cannot imitate a replica that loses writes.
+    // Reference databases#differences-from-a-direct-connection: The testkit cannot imitate a replica that loses writes.
+    // It would have to undo commits, or writes to MyISAM tables, and it cannot do this.
     /** Makes the present connections read-only, until a condition that never blocks is true. */
     public void failOver(BooleanSupplier isOver) {
         requireOpen();

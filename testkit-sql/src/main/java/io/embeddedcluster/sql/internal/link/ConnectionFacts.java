@@ -24,9 +24,9 @@ final class ConnectionFacts {
         link = node.host.name().value();
     }
 
-    // Reference databases#histories-and-bug-reports: A bug report mentions these events, because they can explain the
-    // bug: a connection has ended after it got a notification for a `LISTEN` or asked for an advisory lock, or a client
-    // has sent a COMMIT on a new connection before any read or write.
+    // Reference databases#histories-and-bug-reports: A bug report mentions the end of a connection that got
+    // notifications for a `LISTEN`, or that asked for an advisory lock. It also mentions a COMMIT that a client has
+    // sent on a new connection, before any read or write. These events can explain the bug.
     /** Learns from a request that the server has not seen yet. */
     void noteRequest(Request request, Session session) {
         for (SqlStatement statement : request.statements()) {

@@ -64,9 +64,11 @@ final class OpenWrites {
         return Stream.concat(plain.values().stream(), hidden.values().stream()).toList();
     }
 
-    // Reference databases#moments: a commit | `COMMIT after INSERT into orders, outbox`. If the commit has failed, its
-    // name ends with `with an error` or `as a rollback`
-    // Reference databases#moments: a commit after only [hidden writes](#hidden-writes) | `COMMIT after SELECT drain()`
+    // Reference databases#moments: a commit | `COMMIT after` and the writes of the transaction, as in `COMMIT after
+    // INSERT into orders, outbox`. If the commit has failed, its name ends with `with an error` or `as a rollback`
+    // Reference databases#moments: a commit of a transaction that has written only [indirectly](#hidden-writes), for
+    // example inside a function | `COMMIT after` and the statement that has caused the write. If the function is named
+    // `drain`, this is `COMMIT after SELECT drain()`
     /** A function such as {@code nextval} runs only in some transactions too. */
     RequestSubject subjectOfCommit() {
         Collection<SqlStatement> named = (plain.isEmpty() ? hidden : plain).values();

@@ -109,11 +109,13 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
                 : key(0).equals("LOCK") && has("WRITE");
     }
 
-    // Reference databases#hidden-writes: With PostgreSQL, the testkit misses the writes of `values (put())`, `select 1
-    // where put() = 1`, `explain analyze insert …`, and a view over a function that writes. With auto-commit, it also
-    // misses a function inside of another function or of a `WITH`. So `commit()` does not select their COMMIT.
-    // Reference databases#hidden-writes: With MariaDB, the testkit likewise misses the writes of `set @a = put()`,
-    // `begin not atomic …`, `analyze update …`, `execute immediate …`, and a statement inside of `/*! … */`.
+    // Reference databases#hidden-writes: Suppose that the function `put()` writes rows. With PostgreSQL, the testkit
+    // misses the writes of `values (put())`, `select 1 where put() = 1`, `explain analyze insert …`, and a view over a
+    // function that writes. With auto-commit, it also misses a function inside of another function or of a `WITH`. So a
+    // fault on `db.faults().commit()` does not hit the COMMIT of these writes.
+    // Reference databases#hidden-writes: With MariaDB, the testkit misses the writes of a function in `set @a =
+    // my_function()`. It also misses the writes of `begin not atomic …`, `analyze update …`, `execute immediate …`, and
+    // a statement inside of `/*! … */`.
     private SqlStatement from(int index) {
         return switch (key(index)) {
             case "SELECT", "(" -> query();
@@ -141,8 +143,9 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
         };
     }
 
-    // Reference databases#moments: a `WITH` with several writes | the name of the first write. A later write with the
-    // same verb is a moment too. `statement(…)` and `after(…)` can select any of the writes
+    // Reference databases#moments: a `WITH` with several writes | the name of the first write. The name of a later
+    // write works too, if both writes have the same verb, such as `INSERT`. On `db.faults()`, `statement(…)` and
+    // `commit().after(…)` accept any of the writes
     private SqlStatement with(int index) {
         List<SqlStatement> writes = IntStream.range(index + 1, tokens.size())
                 .filter(each -> WRITES.contains(key(each))

@@ -40,10 +40,10 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
     // socket is notified. After 1 s, a socket that sends gets a reset. A socket that only waits notices nothing | It
     // sends heartbeats
     static final String SILENCE = "silence";
-    // Reference zeromq#faults-by-name: a message | `reset-connecting-end`, `reset-binding-end` | the connection dies,
-    // but only one socket notices this at once: either the socket that has connected, or the socket that binds. For the
-    // other socket, the connection just falls silent | It sets `ROUTER_HANDOVER` against the first fault, and sends
-    // heartbeats against the second
+    // Reference zeromq#faults-by-name: a message | `reset-connecting-end` | the socket that has connected gets a reset.
+    // For the socket that binds, the connection just falls silent | It sets `ROUTER_HANDOVER`
+    // Reference zeromq#faults-by-name: a message | `reset-binding-end` | the socket that binds gets a reset. For the
+    // socket that has connected, the connection just falls silent | It sends heartbeats
     static final String RESET_CONNECTOR = "reset-connecting-end";
     static final String RESET_BINDER = "reset-binding-end";
 

@@ -48,14 +48,15 @@ final class ZeroMqAdapter extends SystemAdapter {
         });
     }
 
-    // Reference zeromq#faults-by-name: Of [the faults of all systems](faults-by-name.md#faults-by-name), a link has
-    // only those of this table, and those that kill or pause an instance of your application.
+    // Reference zeromq#faults-by-name: A ZeroMQ link has only the named faults that this page lists. In addition, the
+    // testkit can [kill or pause an instance of your application](faults-by-name.md#faults-of-instances).
     // Reference zeromq#faults-by-name: ZeroMQ has no broker and no acknowledgements, so your own code at both ends must
     // cope with a lost connection. The testkit therefore treats both sockets as your application, and reports a bug if
     // a lost connection fails the test. For example, a test that sends its input through a plain PUSH or PUB socket
     // fails at the first lost connection. Production would lose these messages too.
-    // Reference zeromq#faults-by-name: The testkit reports no bug only if the fault hits a call of JeroMQ that the test
-    // method itself makes.
+    // Reference zeromq#faults-by-name: If the test method itself calls a JeroMQ socket, a fault can hit this call and
+    // fail the test. An exploration does not count this failure as a bug, and marks the run as [not
+    // judged](../explore-results.md#not-judged).
     @Override
     public boolean hasServers() {
         return false;

@@ -27,8 +27,12 @@ record ZeroMqCommands(ZeroMqLink link) {
         // Reference zeromq#commands-of-the-stand-alone-program: `drop-message feed->client topic=gold once` | drops one
         // message with the topic `gold`
         add(commands, "drop-message", ZeroMqMessageFaults::drop);
-        // Reference zeromq#commands-of-the-stand-alone-program: `duplicate-message`, `cut-message`, `delay-message` |
-        // select their messages in the same way, and double, cut or delay them
+        // Reference zeromq#commands-of-the-stand-alone-program: `duplicate-message feed->client once` | delivers one
+        // message twice
+        // Reference zeromq#commands-of-the-stand-alone-program: `cut-message feed->client once` | delivers half of one
+        // message, and closes the connection
+        // Reference zeromq#commands-of-the-stand-alone-program: `delay-message feed->client 2s once` | delays one
+        // message by 2 s
         add(commands, "duplicate-message", ZeroMqMessageFaults::duplicate);
         add(commands, "cut-message", ZeroMqMessageFaults::cut);
         commands.askWithMore(
@@ -49,8 +53,9 @@ record ZeroMqCommands(ZeroMqLink link) {
         return CHOICES.apply(words.subList(firstChoiceIndex, words.size()), over(words.get(0)));
     }
 
-    // Reference zeromq#commands-of-the-stand-alone-program: The arrow in a command gives the direction of the messages.
-    // The name of the link stands for the socket that binds, and `client` stands for the sockets that connect.
+    // Reference zeromq#commands-of-the-stand-alone-program: In a command, `feed->client` gives the direction of the
+    // messages. `feed` is the name of the link, and stands for the socket that binds. `client` stands for the sockets
+    // that connect.
     /** The sockets that connect are the clients, and the name of the link stands for the socket that binds. */
     private ZeroMqMessageFaults over(String arrow) {
         ZeroMqMessageFaults both = link.faults().message();

@@ -29,8 +29,8 @@ public final class ZeroMqOptions implements LaunchedSystem {
             description = "The port for the sockets that connect; any free port by default.")
     private int port;
 
-    // Reference zeromq#commands-of-the-stand-alone-program: `--bound-endpoint` names the endpoint that one of your
-    // sockets binds. `--port` names the port of the link, to which your other sockets connect.
+    // Reference zeromq#commands-of-the-stand-alone-program: The option `--bound-endpoint` of `start` names the endpoint
+    // that one of your sockets binds. `--port` names the port of the link, to which your other sockets connect.
     @Override
     public Launched start(long seed, boolean hasHistory) {
         ZeroMqLink link = ZeroMq.start(name, boundEndpoint, port, seed);

@@ -64,8 +64,9 @@ final class Connection {
         }
     }
 
-    // Reference zeromq#faults-by-name: If the link cannot see the messages of a connection, as with CURVE or after [a
-    // very large message](limits.md#zeromq), a fault by name can hit this connection only at its `HANDSHAKE`.
+    // Reference zeromq#faults-by-name: The testkit's proxy cannot decode a connection that uses CURVE, or that has
+    // carried [a very large message](limits.md#zeromq). A named fault can hit such a connection only at its
+    // `HANDSHAKE`.
     /** The other direction is not read either: a socket speaks an older protocol if its peer does. */
     void onUnreadable(String reason) {
         toBinder.stopReadingFrames();

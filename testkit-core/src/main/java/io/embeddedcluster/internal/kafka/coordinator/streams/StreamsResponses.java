@@ -86,8 +86,8 @@ final class StreamsResponses {
                         endpointEpoch == heartbeat.body().endpointInformationEpoch() ? null : endpoints(now));
     }
 
-    // Reference kafka#limitations-of-kafka-44: With `application.server` and a missing or badly partitioned source
-    // topic, a heartbeat fails with `UNKNOWN_SERVER_ERROR`.
+    // Reference kafka#limitations-of-kafka-44: If the application sets `application.server`, and a source topic is
+    // missing or badly partitioned, its heartbeat fails with `UNKNOWN_SERVER_ERROR`.
     /** Observed: broker 4.4 fails if it must list endpoints while source topics are missing or badly partitioned. */
     static boolean fails(StreamsGroupHeartbeatResponse response, Layout layout) {
         List<EndpointToPartitions> endpoints = response.partitionsByUserEndpoint();

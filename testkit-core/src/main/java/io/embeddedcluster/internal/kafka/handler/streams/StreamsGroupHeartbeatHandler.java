@@ -108,8 +108,9 @@ public final class StreamsGroupHeartbeatHandler
         request.respond(response.status(statuses));
     }
 
-    // Reference kafka#answers: an internal topic of a streams group cannot be created | a later heartbeat says why |
-    // the first heartbeat says why, and a quota can throttle this heartbeat
+    // Reference kafka#answers: an internal topic of a streams group cannot be created | the response to a later
+    // heartbeat gives the reason | the response to the first heartbeat gives the reason, and a quota can throttle this
+    // heartbeat
     /** Starts to create the missing topics. Returns the end of the status, which says why this is impossible; empty if it is possible. */
     private String create(Layout layout, Request<?, ?> request) {
         List<String> forbidden = layout.missing().stream()

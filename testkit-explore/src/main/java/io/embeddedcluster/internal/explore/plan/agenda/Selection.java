@@ -69,8 +69,8 @@ public record Selection(ExplorationSpec spec, Plan whole, Timing timing, boolean
     }
 
     // Reference exploration#your-own-stores: If a test uses one of your own stores, faults come only during the test
-    // method. A fault in `@BeforeEach` could keep this method from saving an old value, and `@AfterEach` would then put
-    // a wrong value back.
+    // method. The reason is that `@BeforeEach` may save a value of the store, which `@AfterEach` puts back. If a fault
+    // broke the saving, `@AfterEach` would put a wrong value back.
     private boolean isHarmless(Case planned) {
         return !sparesSetUp || !planned.isInSetUp();
     }

@@ -52,8 +52,9 @@ public record Hook(String type, String part, String loss, Predicate<Class<?>> fi
     }
 
     // Reference operating-systems#newer-jdks-and-libraries: `The hook in … does not fit this version of kafka-clients,
-    // so the testkit …` | The rest of the line names what the testkit can no longer do: see who has made a request,
-    // extend a wait of the test, or empty the local stores of Kafka Streams.
+    // so the testkit …` | One feature of the testkit does not work with this version, and the message names the
+    // feature. For example, the testkit must guess whether your test or your application has sent a request. Or it
+    // cannot give a waiting test more time, or cannot empty the local stores of Kafka Streams between runs.
     /** {@return one sentence for each library and loss whose hooks do not fit} */
     public static List<String> misfits(Collection<Hook> hooks, ClassLoader classPath) {
         return hooks.stream()

@@ -20,8 +20,9 @@ public interface StoreWatch {
     // the default mode, in which [extra JVMs run the test and skip idle time](#slower-modes). So to be safe, it makes
     // one run at a time by default if it explores with the real clock, or if it [explores an external
     // command](../ci.md#explore-a-command).
-    // Reference exploration#one-run-at-a-time: With the real clock, the testkit can only poll `/proc` on Linux. In a
-    // JUnit test without extra JVMs, it recognizes only databases.
+    // Reference exploration#one-run-at-a-time: If an exploration [runs with the real clock](#slower-modes), the testkit
+    // can find the servers and files of a test only on Linux, by polling `/proc`. If a JUnit test runs without extra
+    // JVMs, the testkit recognizes only databases.
     /** {@return a watch of this JVM, which must have no other work} It leaves out what the JVM has opened so far. */
     static StoreWatch ofWorker() {
         if (!SkippedTime.isOn()) {

@@ -24,13 +24,13 @@ public final class StaticLeftovers {
     // Reference exploration#static-fields: The testkit watches the static fields of your test class, of its helpers,
     // and of the classes that they refer to. It notices changes of numbers, collections, Micrometer's counters, and the
     // recorded calls of Mockito's mocks.
-    // Reference exploration#static-fields: If a run has changed such a field, and nothing resets the field before the
-    // next run, each run gets a new JVM. This costs several seconds. To avoid this cost, reset the field in
-    // `@BeforeEach`. The summary of the exploration names the field.
+    // Reference exploration#static-fields: If a run has changed a static field of your test, and nothing resets the
+    // field before the next run, each run gets a new JVM. This costs several seconds. To avoid this cost, reset the
+    // field in `@BeforeEach`. The summary of the exploration names the field.
     // Reference exploration#static-fields: Each run also gets a new JVM if the test passes in a new JVM, but fails when
     // it runs a second time in the same JVM.
-    // Reference exploration#static-fields: The testkit cannot look into other objects of libraries, such as a WireMock
-    // server with its recorded requests. So reset such an object yourself, in `@BeforeEach`.
+    // Reference exploration#static-fields: The testkit cannot look into most objects of libraries. For example, it does
+    // not notice old requests in a static WireMock server. So reset such an object yourself, in `@BeforeEach`.
     // Reference exploration#static-fields: If the exploration [runs without extra JVMs](#slower-modes), the testkit
     // watches no field, so reset all static fields yourself.
     /** Reads the fields after the setup of a test. */

@@ -44,10 +44,10 @@ public final class StreamsDefault {
     // folder. If the store of an earlier run makes the test fail without faults, the testkit does not explore the test
     // | In the test, set `spring.kafka.streams.state-dir=target/streams/${random.uuid}`, or call `cleanUp()` before the
     // start
-    // Reference kafka#local-stores-of-kafka-streams: The test first runs as an ordinary test, as with
-    // `embeddedcluster.explore=true` or with `@EmbeddedKafka` | This ordinary run has Kafka's default `state.dir`, and
-    // leaves its store in the folder `kafka-streams` of the temporary folder. So the test can fail in the next build,
-    // as it would without the testkit | `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
+    // Reference kafka#local-stores-of-kafka-streams: Before the exploration, the test runs once as an ordinary test, as
+    // with `embeddedcluster.explore=true` or with `@EmbeddedKafka` | This ordinary run has Kafka's default `state.dir`,
+    // and leaves its store in the folder `kafka-streams` of the temporary folder. So the test can fail in the next
+    // build, as it would without the testkit | `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
     // Reference kafka#local-stores-of-kafka-streams: JUnit runs tests in parallel, and the exploration runs [in the JVM
     // of the test](exploration.md#slower-modes) | All runs share Kafka's default `state.dir` |
     // `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`

@@ -43,8 +43,8 @@ public final class TestRoll {
 
     // Reference settings#tests-that-are-not-explored: The testkit can add the failed test `build[exploration]` only if
     // it knows that no more test classes follow. It learns the classes of the build from your source folders and from
-    // Maven's `-Dtest=Name`. It cannot know this if another filter leaves a class out, or if it cannot see the results
-    // of the other test JVMs. It then only prints that no run had a clear result, and the build passes.
+    // Maven's `-Dtest=Name`. It cannot recognize the last class if another filter leaves a class out, or if it cannot
+    // see the results of the other test JVMs. It then only prints that no run had a clear result, and the build passes.
     /**
      * Enters the tests of this JVM so far.
      *

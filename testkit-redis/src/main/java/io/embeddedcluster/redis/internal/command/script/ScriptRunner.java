@@ -99,8 +99,8 @@ final class ScriptRunner implements AutoCloseable {
             }
         };
         Reply reply = attempt.get();
-        // Reference redis#differences-in-scripts: If a script outside of a transaction runs for 50 ms, it would block
-        // the other nodes. So our server stops the script, and runs it again from the start on another thread. The
+        // Reference redis#differences-in-scripts: A long script would block our other nodes. So outside of a
+        // transaction, our server stops a script after 50 ms, and runs it again from the start on another thread. The
         // Redis commands that the script has already called do not run again, and return their earlier replies. But if
         // a Redis function changes a Lua variable of its library, this change happens twice.
         if (isStopped && mayMove && !isLate()) {

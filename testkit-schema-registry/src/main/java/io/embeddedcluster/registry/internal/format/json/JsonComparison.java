@@ -202,7 +202,8 @@ final class JsonComparison {
         return asWritten.isEmpty() ? pair(reader, mergedRead, writer, mergedWritten) : asWritten;
     }
 
-    // Reference schema-registry#harmless-changes-that-the-registry-refuses: Two alternatives are merged into one.
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: Two alternatives of a `oneOf` or `anyOf`
+    // are merged into one.
     /** Each member of the shorter list needs its own partner in the longer list. */
     private List<Obstacle> pair(Shape reader, List<Shape> read, Shape writer, List<Shape> written) {
         boolean needsEachRead = reader.isIntersection() || read.size() == 1;

@@ -90,8 +90,8 @@ final class MergedMembers {
         return keywords;
     }
 
-    // Reference schema-registry#harmless-changes-that-the-registry-refuses: Two alternatives become equal, except for
-    // the order of an `enum` or for an unknown `format`.
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: After the change, two alternatives (as in a
+    // `oneOf`) differ only in the order of an `enum`, or in an unknown `format`.
     /** {@return whether Confluent takes the schema for the same schema without this keyword} */
     private static boolean isSpelling(Subschema schema, String keyword, JsonNode value) {
         boolean isBefore2019 = schema.draft().isBefore2019();

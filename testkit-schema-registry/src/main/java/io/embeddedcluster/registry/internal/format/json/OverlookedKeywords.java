@@ -40,9 +40,9 @@ final class OverlookedKeywords {
 
     private OverlookedKeywords() {}
 
-    // Reference schema-registry#harmless-changes-that-the-registry-refuses: From draft 2019-09 on, a schema with
-    // `unevaluatedProperties: false` gets a new property, and also has `$defs`, `$comment`, `examples` or an unknown
-    // keyword. Write `additionalProperties: false` instead.
+    // Reference schema-registry#harmless-changes-that-the-registry-refuses: You add a property to a schema of draft
+    // 2019-09 or later that has `unevaluatedProperties: false`. The registry refuses this only if the schema also has
+    // `$defs`, `$comment`, `examples` or an unknown keyword. Write `additionalProperties: false` instead.
     /** {@return the schema of a shape without the keywords that Confluent overlooks; the same schema if there are no such keywords} */
     static Subschema removedFrom(Shape shape) {
         Subschema schema = shape.schema();
