@@ -26,6 +26,8 @@ public final class Main {
 
     private Main() {}
 
+    // Reference programs#programs: The programs replace the start scripts of the real servers. A script such as
+    // `kafka-server-start.sh` cannot start the testkit's servers.
     /** Runs the command, and exits with its status: 0 for success, 1 for a failure, 2 for wrong arguments. */
     public static void main(String... arguments) {
         System.exit(commandLine().execute(arguments));
