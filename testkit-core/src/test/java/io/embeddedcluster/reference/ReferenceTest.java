@@ -105,7 +105,7 @@ class ReferenceTest {
                 # Methods that inject faults
 
                 `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
-                Each section of this page lists the methods of one type. A method such as `clients()` returns the type of another section.
+                Each section of this page lists the methods of one type. Some methods return the type of another section: for example, `faults().disk(node)` returns a `DiskFaults`.
                 [Faults](../faults.md) has examples.
 
                 """ + faults());
@@ -150,56 +150,61 @@ class ReferenceTest {
 
                 ## Kafka's API
 
-                Brokers serve these requests.
+                The testkit's brokers serve these requests of Kafka's protocol, in the listed versions.
 
                 %s
                 ## ZooKeeper's operations
 
-                The testkit's ZooKeeper servers serve these requests.
+                The testkit's ZooKeeper servers serve these requests. The number is the operation code in ZooKeeper's protocol.
 
                 %s
                 ## Configs of topics
 
                 Set these configs with `@Topic(config = …)`, with `topicDefaults` in `@EmbeddedCluster`, or with Kafka's `Admin`.
+                In the table, "here" means in the testkit. Its brokers have no remote (tiered) storage, so they refuse `remote.storage.enable=true`.
 
                 %s
                 ## Configs of groups
 
-                Set these configs for a single group with `Admin.incrementalAlterConfigs`.
+                Set these configs for a single consumer group, share group or streams group with `Admin.incrementalAlterConfigs`.
                 The defaults come from the configs of the brokers.
 
                 %s
                 ## Configs of brokers
 
                 Set these configs with `brokerConfig` in `@EmbeddedCluster`.
-                Kafka's [other configs](#other-configs-of-brokers) have no effect, or are refused.
-                Brokers also show the configs of their [listeners](../../testkit-core/src/main/java/io/embeddedcluster/BrokerListener.java), which a test cannot set.
+                The table shows the defaults of the testkit, and "here" means in the testkit.
+                If a row begins with "The default of", the broker config applies to each topic or group that does not set the named config itself.
+                Kafka's configs that are not in the table [have no effect, or are refused](#other-configs-of-brokers).
+                A test can read the configs of the [listeners](../../testkit-core/src/main/java/io/embeddedcluster/BrokerListener.java), but cannot set them.
 
                 %s
                 ### Other configs of brokers
 
                 The testkit knows all broker configs of Kafka 3.9 and 4.4, so you can paste your `server.properties`. The table lists the configs that our brokers ignore or refuse.
-                If you set unsupported configs, the cluster does not start, and one error message names all of them.
-                Some unsupported configs have a regular expression in brackets. A value that matches it is accepted, because our brokers behave that way anyway.
-                A config with the prefix `listener.name.` is not supported. A name that Kafka does not have is refused as a typo.
+                If you set refused configs, the cluster does not start, and one error message names all of them.
+                After a refused config, "(except …)" gives the values that are still accepted, as a regular expression. Our brokers behave as these values say anyway.
+                An "attribute", such as `security`, is an attribute of `@EmbeddedCluster`.
+                A config with the prefix `listener.name.` is refused too. A name that Kafka does not have is refused as a typo.
 
                 %s
                 ## Configs of quorum nodes
 
                 Quorum nodes are the testkit's ZooKeeper servers. Set their configs with `quorumConfig` in `@EmbeddedCluster`.
-                The testkit refuses all other names.
+                The testkit refuses any config that is not in the table.
 
                 %s
                 ## Anomalies
 
-                An anomaly is a broken guarantee. `cluster.check()` and the checks of [background traffic](../checks.md#traffic) fail with these names.
+                An anomaly is a broken guarantee. If `cluster.check()` or a check of [background traffic](../checks.md#traffic) finds an anomaly, it fails, and its message names the anomaly.
+                Background traffic is the numbered records that `cluster.traffic(topic)` sends and reads. The rows about Redis apply to `check()` of a Redis cluster.
 
                 %s
                 ## Findings of a history
 
-                A [history](../checks.md#histories) records the requests of clients, and a finding is a problem that it shows. The table lists the findings for Kafka and then for ZooKeeper, the most serious first.
-                A finding fails `cluster.check()` unless the real system allows it, as the row says.
-                An effect is a piece of work that your application does for a record, such as a shipped order.
+                A [history](../checks.md#histories) records the requests of clients, and a finding is a problem that the testkit sees in these requests. The table lists the findings for Kafka and then for ZooKeeper, the most serious first.
+                A finding fails `cluster.check()`, except in the situations in which its row says that Kafka or ZooKeeper allows it.
+                The findings that end in `-effect` come from [a separate check](../checks.md#effects), which compares the work of your application, such as shipped orders, with the records of a topic.
 
                 %s
                 ## Planted bugs
@@ -315,8 +320,8 @@ class ReferenceTest {
         Table table = new Table(
                 "Bug",
                 "What the brokers do wrong, and when this does harm",
-                "`cluster.check()` reports",
-                "The check needs a history");
+                "The problem that `cluster.check()` then reports",
+                "Does the check need `history = true`, which records the requests of clients?");
         Map<String, String> meanings = SourceDocumentation.of(BrokerBug.class).membersInFull();
         for (BrokerBug bug : BrokerBug.values()) {
             table.row(

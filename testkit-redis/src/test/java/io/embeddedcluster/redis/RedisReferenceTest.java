@@ -70,16 +70,15 @@ class RedisReferenceTest {
                 Jedis client = new Jedis(HostAndPort.from(redis.node(1).address()))) {
             return """
 
-                    The testkit's Redis servers support these commands, and answer as Redis 7.2 does.
-                    Any other command gets the error for an unknown command.
+                    The testkit's Redis servers answer as Redis 7.2 does.
+                    A command that is not listed below gets the error for an unknown command.
 
-                    %s
+                    The servers support these commands: %s
 
                     ## Configs of Redis servers
 
                     Set these configs with `@EmbeddedRedis(config = …)`, with `RedisCluster.builder().config(…)`, or with `CONFIG SET`.
-                    A server can also start with [`rename-command`](redis.md#renamed-commands).
-                    The testkit refuses all other names.
+                    The testkit refuses any config that is not in the table, except [`rename-command`](redis.md#renamed-commands), which you can set when a server starts.
 
                     | Config | Default | Purpose |
                     | --- | --- | --- |

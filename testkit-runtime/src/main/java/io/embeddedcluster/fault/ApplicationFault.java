@@ -8,7 +8,10 @@ package io.embeddedcluster.fault;
  * {@code close()} fails.
  */
 public enum ApplicationFault {
-    /** Chooses each time among the other kinds that are possible at this time; for example, it expels a member only if a consumer group has one. */
+    /**
+     * Injects any other kind of {@code ApplicationFault} that is currently possible; for example, {@code EXPEL_MEMBER}
+     * is possible only while a consumer group has a member.
+     */
     ANY,
 
     /** Expels a member of a Kafka or RocketMQ group, as if its session had timed out. */
@@ -32,7 +35,7 @@ public enum ApplicationFault {
     /** Moves a slot that has keys to another master of a Redis Cluster. */
     MOVE_SLOT,
 
-    /** Lets a Redis master hand its role to a replica, as before maintenance. */
+    /** Lets a Redis master hand its role to a replica, as in a planned failover. */
     FAIL_OVER,
 
     /** Makes a cluster, or a service behind a proxy of the testkit, unreachable for all clients for at least five seconds. */
@@ -47,7 +50,7 @@ public enum ApplicationFault {
     /** Raises the memory alarm of a RabbitMQ node, so that all publishers are blocked for at least five seconds. */
     BLOCK_PUBLISHERS,
 
-    /** Lets the open connections between ZeroMQ sockets carry no more data without closing them, while new connections work. */
+    /** Stops all data on the open connections between ZeroMQ sockets but does not close them; new connections work. */
     SILENCE_CONNECTIONS,
 
     /** Resets the connections between ZeroMQ sockets at only one end, so the other end does not notice it. */

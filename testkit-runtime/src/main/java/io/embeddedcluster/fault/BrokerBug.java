@@ -61,13 +61,13 @@ public enum BrokerBug {
      */
     SHOWS_ABORTED_RECORDS("aborted-read"),
     /**
-     * The leader answers a fetch from one offset later than the consumer has asked for. This does harm if a consumer is several
-     * records behind, and the next batch has only one record.
+     * The leader skips one offset: its answer to a fetch begins one offset after the requested offset. This does harm
+     * if a consumer is several records behind, and the next batch has only one record.
      */
     SKIPS_RECORDS("skipped-records"),
     /**
-     * A coordinator confirms an offset commit before its followers have it. This does harm if the coordinator of the group dies before
-     * they have fetched the commit.
+     * A coordinator confirms an offset commit before its followers have the commit. This does harm if the coordinator
+     * of the group dies before they have fetched the commit.
      */
     ACKNOWLEDGES_COMMITS_BEFORE_REPLICATION("lost-commit"),
     /**
@@ -93,8 +93,8 @@ public enum BrokerBug {
      */
     ABORTS_COMMITTED_TRANSACTIONS("torn-transaction"),
     /**
-     * A coordinator lets a fenced producer end a transaction. This does harm if an old instance commits while a new instance with the
-     * same {@code transactional.id} has a transaction open.
+     * A coordinator lets a fenced producer end a transaction. This does harm if the fenced producer commits while a
+     * newer producer with the same {@code transactional.id} has a transaction open.
      */
     IGNORES_PRODUCER_FENCING("torn-transaction");
 

@@ -1,9 +1,9 @@
 package io.embeddedcluster.fault;
 
 /**
- * All clients of the cluster together, so that a network fault can hit their connections. For example,
- * {@code faults.split(Set.of(faults.clients()), Set.of(broker))} splits the
- * broker from the clients, but not from the other nodes.
+ * Injects network faults between a node and all clients of the cluster; {@code faults().clients()} returns this type.
+ * For example, {@code faults.split(Set.of(faults.clients()), Set.of(broker))} splits the broker from the clients, but
+ * not from the other nodes.
  *
  * <p>A client can still open a connection across a split, because the operating system accepts it. The client receives no data.
  *

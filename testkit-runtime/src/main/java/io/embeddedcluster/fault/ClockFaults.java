@@ -3,9 +3,9 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Changes the wall clock of one node, from which the node takes the timestamps and the age of records. Made by {@link ClusterFaults#clock}.
- * Timeouts, such as
- * those of sessions, use another clock, which no fault changes. Threading: as {@link ClusterFaults}.
+ * Changes the wall clock of one node, which the node uses to set timestamps and to compute the age of records. Made by
+ * {@link ClusterFaults#clock}. Timeouts, such as those of sessions, use another clock, which no fault changes.
+ * Threading: as {@link ClusterFaults}.
  */
 public interface ClockFaults {
 
@@ -31,7 +31,8 @@ public interface ClockFaults {
     Fault drifts(double speed);
 
     /**
-     * Makes the clock jump ahead and back again in each period. It is ahead for half of the period.
+     * Makes the clock jump ahead by {@code time} and back again, once in each {@code period}. It is ahead for half of
+     * the period.
      *
      * @param time how far the clock jumps; more than zero
      * @param period the time from one jump ahead to the next; more than zero

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Injects faults into the nodes of a cluster, whatever system they belong to, and into the network between them. After the cluster is
- * closed, each of these methods throws an {@link IllegalStateException}.
+ * Injects faults into the nodes of any cluster, such as Kafka or Redis, and into the network between the nodes. After
+ * the cluster is closed, each of these methods throws an {@link IllegalStateException}.
  *
  * <p>Threading: any thread except an event loop. A method returns when the fault is in force.
  */
@@ -83,14 +83,14 @@ public interface ClusterFaults {
     ClockFaults clock(FaultTarget node);
 
     /**
-     * Selects the TLS certificate of a node as the target of a fault, which the next call names.
+     * Selects the TLS certificate of a node as the target of a fault, as in {@code certificate(node).expired()}.
      *
      * @throws IllegalArgumentException if the node does not belong to this cluster
      */
     CertificateFaults certificate(FaultTarget node);
 
     /**
-     * Returns a sequence of random faults, which the seed chooses and which you can configure and then start.
+     * Returns a sequence of random faults that you can configure and then start; the same seed gives the same faults.
      *
      * @param seed selects the faults and their nodes
      */

@@ -3,7 +3,8 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Disturbs the disk of one node. Made by {@link ClusterFaults#disk}. Threading: as {@link ClusterFaults}.
+ * Disturbs the disk that the test has selected with {@link ClusterFaults#disk}; a sync is an {@code fsync}, which makes
+ * written data durable. Threading: as {@link ClusterFaults}.
  *
  * <p>A broker syncs a segment when the segment ends, and when {@code flush.messages} or {@code flush.ms} require it. A quorum node syncs
  * before each answer.
@@ -33,9 +34,8 @@ public interface DiskFaults extends Triggered<DiskFaults> {
     Fault syncTakes(Duration time);
 
     /**
-     * Makes a later power loss leave a torn write: of the data that was not synced, the disk keeps the first writes and only the beginning of the
-     * next write. Without this
-     * fault, a power loss removes all data that was not synced.
+     * Makes a later power loss leave a half-written (torn) write: the disk keeps the oldest of the unsynced writes, and
+     * only the beginning of the next write. Without this fault, a power loss removes all data that was not synced.
      */
     Fault tears();
 
@@ -69,6 +69,6 @@ public interface DiskFaults extends Triggered<DiskFaults> {
      */
     Fault crashBeforeSync();
 
-    /** Kills the node after a sync, before it can report that the data is durable. */
+    /** Kills the node after a sync, before the node can report that the data is durable. */
     Fault crashAfterSync();
 }

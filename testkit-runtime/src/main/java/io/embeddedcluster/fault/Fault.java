@@ -50,11 +50,14 @@ public interface Fault extends AutoCloseable {
     /** {@return what this fault does, in words} */
     String description();
 
-    /** {@return how often the fault has disturbed something so far; each delayed or lost frame counts} */
+    /**
+     * {@return how often the fault has disturbed something so far; a network fault counts each piece of data that it
+     * delays or drops}
+     */
     long timesFired();
 
     /**
-     * Lets the test pass even if this fault never hits anything, which otherwise fails the test.
+     * Allows this fault to hit nothing; by default, a fault that never hits anything fails the test.
      *
      * @return this
      */

@@ -1,14 +1,20 @@
 package io.embeddedcluster.fault;
 
-/** A kind of fault that a {@link FaultSchedule} injects and later removes. In a cluster with brokers, "a node" is a broker. */
+/**
+ * A kind of fault that a {@link FaultSchedule}, which is a sequence of random faults, injects and later removes. In a
+ * cluster with brokers, "a node" is a broker.
+ */
 public enum FaultKind {
-    /** Kills the leader of a partition or a Redis master, or ZooKeeper's leader if the cluster has only ZooKeeper servers. */
+    /**
+     * Kills a partition's leader in Kafka, a master in Redis, or ZooKeeper's leader in a cluster that has only
+     * ZooKeeper servers.
+     */
     KILL_LEADER,
     /** Kills the broker that is the controller of the Kafka cluster. */
     KILL_CONTROLLER,
     /** Kills the leader of the ZooKeeper servers, but only if the other servers still form a majority. */
     KILL_QUORUM_LEADER,
-    /** Shuts a node down in order, as a rolling restart does. */
+    /** Shuts a node down gracefully, as a rolling restart does. */
     SHUTDOWN,
     /**
      * Cuts the power of a node, which loses all data that it had not synced. A broker gets this fault only if other brokers have each
@@ -26,7 +32,7 @@ public enum FaultKind {
     /** Makes a node refuse new connections of clients. */
     REFUSE,
     /**
-     * Resets the connection of a client instead of sending some answers, so that the client does not know whether its requests took
+     * Drops some answers and resets the client's connection, so that the client does not know whether its requests took
      * effect. At a broker, this hits only producers.
      */
     LOSE_ANSWERS,
@@ -34,7 +40,7 @@ public enum FaultKind {
     CRASH_AT_WRITE,
     /** Slows down everything that a node does. */
     SLOW_DOWN,
-    /** Slows down the disk of a node, which in a Kafka cluster is always a ZooKeeper server. */
+    /** Slows down the disk of a node; in a Kafka cluster, this fault hits only ZooKeeper servers. */
     SLOW_DISK,
     /** Sets the wall clock of a node some minutes ahead. */
     WRONG_CLOCK,

@@ -3,9 +3,10 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * A sequence of random faults, which the same seed repeats. Only one fault is active at a time. The next fault waits until all nodes run and
- * have caught up. For Kafka, each partition has a leader and all its replicas in sync, and the quorum has answered every broker. So a correct
- * application loses no record and makes progress.
+ * A sequence of random faults from {@code faults().schedule(seed)}; the same seed gives the same faults. Only one fault
+ * is active at a time. The next fault waits until all nodes run and have caught up. For Kafka, each partition has a
+ * leader and all its replicas in sync, and the quorum has answered every broker. So a correct application loses no
+ * record and makes progress.
  *
  * <p>Immutable: each method returns a new schedule. {@code toString} returns the code that creates the same schedule. The same seed repeats
  * the faults in the same order, but not their exact timing, which depends on how fast the cluster recovers.
@@ -38,8 +39,8 @@ public interface FaultSchedule {
     }
 
     /**
-     * Injects each of these kinds once, in this order, and then ends the schedule. The seed then selects only the targets. The schedule
-     * skips a fault that the cluster cannot survive.
+     * Injects each of the given kinds of faults once, in this order, and then ends the schedule. The seed then selects
+     * only the targets. The schedule skips a fault that the cluster cannot survive.
      *
      * @param kinds the kinds of faults; if there are none, the schedule injects nothing
      */
@@ -62,7 +63,7 @@ public interface FaultSchedule {
     FaultSchedule every(Duration time);
 
     /**
-     * Sets how long {@link #run} takes at most; 10 seconds by default.
+     * Sets how long the whole schedule takes at most if you start it with {@link #run()}; 10 seconds by default.
      *
      * @param time more than zero
      */

@@ -18,7 +18,8 @@ public interface LinkFaults {
     Fault add(Toxic toxic);
 
     /**
-     * Limits the network fault that follows to a random share of the connections, so that the other connections keep working.
+     * Limits a network fault to a random share of the connections, so {@code onSomeConnections(0.5).cut()} cuts about
+     * half of them.
      *
      * @param probability the probability that a connection is selected; above 0, at most 1. The cluster's seed decides which connections
      *     are selected.
@@ -34,7 +35,7 @@ public interface LinkFaults {
     }
 
     /**
-     * Delays all data by the same time, so that it arrives in order.
+     * Delays all data by a fixed time, and keeps the data in order.
      *
      * @param latency more than zero
      */
@@ -86,9 +87,8 @@ public interface LinkFaults {
     int reset();
 
     /**
-     * Lets the open connections carry no more data without closing them, as if a firewall or NAT had forgotten them. Nothing passes on them in
-     * either direction, not
-     * even their end. New connections work.
+     * Stops all data on the open connections but does not close them, as if a firewall or NAT had forgotten them.
+     * Nothing passes on them in either direction, not even their end. New connections work.
      *
      * <p>The connections never recover, and no TCP keepalive detects that they are dead. After the fault is closed, an
      * end that has sent data gets a reset, and an end that only waits for

@@ -3,7 +3,8 @@ package io.embeddedcluster.fault;
 import java.time.Duration;
 
 /**
- * Selects requests of clients to nodes, and disturbs them.
+ * Disturbs the requests of clients that the test has selected, as in
+ * {@code faults().on(broker).request(PRODUCE).loseAnswer()}.
  *
  * <p>A method that returns {@code S} only narrows the selection, and returns it as a new object. A method that returns a {@link Fault} puts
  * the fault in force until it is closed. If several faults match a request, the oldest one decides.
@@ -48,7 +49,10 @@ public interface RequestFaults<S extends RequestFaults<S>> extends Triggered<S> 
     /** Serves the request, and resets the connection instead of answering. */
     Fault loseAnswer();
 
-    /** Serves the request, and closes the connection in order instead of answering, after which some clients silently send the request again. */
+    /**
+     * Serves the request, and closes the connection normally (no reset) instead of answering; some clients then
+     * silently send the request again.
+     */
     Fault closeAfter();
 
     /** Kills the node instead of serving the request. The node stays down until the test starts it. */

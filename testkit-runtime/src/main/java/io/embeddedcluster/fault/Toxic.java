@@ -112,8 +112,8 @@ public sealed interface Toxic {
     }
 
     /**
-     * Delivers some of the messages that the ZooKeeper servers (quorum nodes) send each other twice. Connections are not affected, because TCP
-     * removes duplicates.
+     * Duplicates some of the messages that the ZooKeeper servers send to each other. Connections are not affected,
+     * because TCP removes duplicates.
      *
      * @param probability the probability that a message arrives twice; above 0, at most 1
      */
@@ -166,7 +166,7 @@ public sealed interface Toxic {
     }
 
     /**
-     * Delays the end of a connection, so that one end does not yet know that the other has closed it.
+     * Delays the end of a connection, so that one side learns late that the other side has closed the connection.
      *
      * @param delay not negative
      */

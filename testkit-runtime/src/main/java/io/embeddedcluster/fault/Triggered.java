@@ -1,7 +1,8 @@
 package io.embeddedcluster.fault;
 
 /**
- * Limits how often a fault hits the requests or events that the test has selected. Without a limit, it fires at every opportunity.
+ * Limits how often a fault hits the requests or events that the test has selected, as in
+ * {@code request(PRODUCE).once().loseAnswer()}. Without a limit, it fires at every opportunity.
  *
  * @param <S> the type of the selection; each method returns a new one
  */

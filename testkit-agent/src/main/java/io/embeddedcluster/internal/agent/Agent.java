@@ -73,9 +73,9 @@ public final class Agent {
     // Reference operating-systems#the-agent-in-the-jvm-of-the-test: An ordinary test loads the agent if it injects a
     // fault that depends on the calling thread or method. These faults are
     // [`late-input`](faults-by-name.md#late-input), [`stall-thread`](faults-by-name.md#long-faults) at a request, and
-    // any fault at [a place that names a method](faults-by-name.md#moments), such as `UPDATE jobs in Worker.book`.
-    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: The agent does not change the clock of this JVM,
-    // and stays loaded until the JVM ends.
+    // any fault at [a request from one named method](faults-by-name.md#moments), such as `UPDATE jobs in Worker.book`.
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: In the JVM of your test, the agent does not change
+    // the clock. It stays loaded until the JVM ends.
     // Reference operating-systems#the-agent-in-the-jvm-of-the-test: When the testkit loads its agent, the JVM prints a
     // warning, which the option `-XX:+EnableDynamicAgentLoading` turns off. The JVM can also print a warning about
     // class data sharing.

@@ -75,8 +75,9 @@ final class JdkFit {
     }
 
     // Reference operating-systems#newer-jdks-and-libraries: `the testkit's agent cannot read the classes of Java 29` |
-    // The agent reads classes only up to Java 28, so the exploration cannot use extra JVMs. It runs only if you set
-    // `embeddedcluster.explore.outside=*`, and then in the JVM of the test and in real time.
+    // The agent reads classes only up to Java 28, so the exploration cannot use extra JVMs. Nor can it block
+    // connections to servers outside the test, so it runs only if you allow them with
+    // `embeddedcluster.explore.outside=*`. It then runs in the JVM of the test, and skips no idle time.
     /** {@return why the agent can rewrite no class; empty if it can} */
     String againstAgent() {
         try {

@@ -73,9 +73,9 @@ final class Timekeeper {
         return defect.isEmpty() ? obstacle.getAndSet("") : defect;
     }
 
-    // Reference exploration#the-clock-of-a-worker: A [fault that lasts for minutes](faults-by-name.md#long-faults) is
-    // affordable only if the clock jumps. If something keeps the clock from jumping, the testkit ends such a run
-    // without a result.
+    // Reference exploration#the-clock-of-a-worker: A [fault that lasts for minutes](faults-by-name.md#long-faults)
+    // would take too long in real time. So if something keeps the clock from jumping during such a fault, the testkit
+    // ends the run without a result.
     boolean isHeldUp() {
         return !mayJump() || waitsForOutside;
     }
@@ -107,11 +107,11 @@ final class Timekeeper {
         }
     }
 
-    // Reference exploration#the-clock-of-a-worker: The jumps of the clock can fail a correct application. Other
-    // processes, calls through reflection and native code still read the real clock. The clock can also jump while an
-    // answer over UDP is on its way, or while another process pauses in the middle of an answer. So the testkit usually
-    // [repeats a bug with the real clock](#the-run-that-shows-a-bug) before it reports the bug. A jump can cause a
-    // wrong report only if this last run must skip time too.
+    // Reference exploration#the-clock-of-a-worker: The jumps of the clock can make a correct application fail, because
+    // other processes, calls through reflection and native code still read the real clock. The clock can also jump
+    // while an answer over UDP is on its way, or while another process pauses in the middle of an answer. So the
+    // testkit usually [repeats a bug with the real clock](#the-run-that-shows-a-bug) before it reports the bug. A jump
+    // can cause a wrong report only if the clock must jump in this repeat too.
     /** {@return the real time until the next look} */
     private long look() {
         Standstill standstill = new Standstill();

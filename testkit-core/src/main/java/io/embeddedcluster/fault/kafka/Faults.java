@@ -24,7 +24,7 @@ public interface Faults extends ClusterFaults {
     /** Selects all brokers as the target of a fault, as in {@code onEveryBroker().request(PRODUCE).loseAnswer()}. */
     NodeFaults onEveryBroker();
 
-    /** Selects all ZooKeeper servers (quorum nodes) as the target of a fault, which the next call names. */
+    /** Selects all ZooKeeper servers as the target of a fault, as in {@code onEveryQuorumNode().slowDown(10)}. */
     NodeFaults onEveryQuorumNode();
 
     /**
@@ -34,7 +34,8 @@ public interface Faults extends ClusterFaults {
     Reaction when(Event event);
 
     /**
-     * Returns a sequence of random faults, which the seed chooses and which you can configure and then start. It does nothing until it is started.
+     * Returns a sequence of random faults that you can configure and then start; the same seed gives the same faults.
+     * It does nothing until it is started.
      *
      * @param seed selects the faults
      */
@@ -48,9 +49,12 @@ public interface Faults extends ClusterFaults {
      */
     Fault plant(BrokerBug bug);
 
-    /** Selects a consumer group as the target of a fault, which the next call names. */
+    /** Selects a consumer group as the target of a fault, as in {@code group("billing").expelAll()}. */
     GroupFaults group(String groupId);
 
-    /** Selects the producer with this transactional id as the target of a fault, which the next call names. */
+    /**
+     * Selects the producer with this transactional id as the target of a fault, as in
+     * {@code transaction("shop").fence()}.
+     */
     TransactionFaults transaction(String transactionalId);
 }

@@ -12,7 +12,8 @@ public interface KafkaRequestFaults extends RequestFaults<KafkaRequestFaults> {
     KafkaRequestFaults clientId(String clientId);
 
     /**
-     * Limits the fault to requests for this topic, including the incremental fetch requests of a consumer that reads it.
+     * Limits the fault to requests for this topic, including the incremental fetch requests of a consumer that reads
+     * the topic.
      *
      * @throws IllegalArgumentException if requests of this kind never name a topic
      */

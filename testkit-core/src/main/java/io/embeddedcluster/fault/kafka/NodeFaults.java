@@ -26,14 +26,14 @@ public interface NodeFaults {
     KafkaRequestFaults request(KafkaRequest request);
 
     /**
-     * With a {@link ZooKeeperRequest}, selects a kind of request to the ZooKeeper servers.
+     * If you pass a {@link ZooKeeperRequest}, the method selects a kind of request to the ZooKeeper servers.
      *
      * @throws IllegalArgumentException if the node is not a quorum node
      */
     ZooKeeperRequestFaults request(ZooKeeperRequest request);
 
     /**
-     * With a {@link SchemaRegistryRequest}, selects a kind of request to the schema registry.
+     * If you pass a {@link SchemaRegistryRequest}, the method selects a kind of request to the schema registry.
      *
      * @throws IllegalArgumentException if the node is not a schema registry
      */

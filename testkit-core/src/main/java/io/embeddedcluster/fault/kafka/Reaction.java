@@ -4,7 +4,7 @@ import io.embeddedcluster.fault.Fault;
 import java.util.function.Consumer;
 
 /**
- * Runs code of your test, such as the injection of a fault, as soon as the event happens that you have selected with
+ * Runs code of your test, such as the injection of a fault, as soon as an event happens; you select the event with
  * {@code faults().when(event)}. Made by {@link Faults#when}. Threading: as {@link Faults}.
  */
 public interface Reaction {

@@ -5,8 +5,8 @@ import io.embeddedcluster.fault.RequestFaults;
 import io.embeddedcluster.fault.ZooKeeperError;
 
 /**
- * Selects requests of ZooKeeper clients to quorum nodes, and disturbs them. If a connection is reset, before or after the request was
- * served, the client throws a ConnectionLossException. Threading: as {@link Faults}.
+ * Selects requests that clients send to ZooKeeper servers, and disturbs them. If a connection is reset, before or after
+ * the request was served, the client throws a ConnectionLossException. Threading: as {@link Faults}.
  */
 public interface ZooKeeperRequestFaults extends RequestFaults<ZooKeeperRequestFaults> {
 

@@ -149,7 +149,7 @@ public final class KafkaOptions implements LaunchedSystem {
     private List<String> described(Cluster cluster) {
         List<String> lines = addresses(cluster);
         // Reference programs#printed-keys: `zone.a=broker-1,quorum-1` and so on | the nodes of each [availability
-        // zone](../kafka.md#zones), with `--zones`
+        // zone](../kafka.md#zones), if you pass `--zones`
         for (Zone zone : cluster.zones()) {
             lines.add("zone." + key(zone.rack()) + "="
                     + String.join(
@@ -167,8 +167,8 @@ public final class KafkaOptions implements LaunchedSystem {
             }
         }
         if (security.contains(SecurityProtocol.SSL) || security.contains(SecurityProtocol.SASL_SSL)) {
-            // Reference programs#printed-keys: `broker.tls.ca`, `quorum.tls.ca` | the paths of the PEM files with the
-            // certificates that clients must trust
+            // Reference programs#printed-keys: `broker.tls.ca`, `quorum.tls.ca` | the path of the PEM certificate that
+            // clients must trust: `broker` for Kafka, and `quorum` for ZooKeeper
             lines.add("broker.tls.ca="
                     + path(cluster.trustedCertificate().orElseThrow().pemPath()));
             if (security.stream()

@@ -427,8 +427,9 @@ public final class QuorumServer {
             if (forwarder == null) {
                 return;
             }
-            // Reference zookeeper#reconfiguration: If a `reconfig` changes the role or leadership of the client's own
-            // server, the client never gets the answer. With ZooKeeper, the client sometimes gets it.
+            // Reference zookeeper#reconfiguration: A client's `reconfig` can change the role or leadership of the
+            // server to which this client is connected. Our server then never answers the `reconfig`. ZooKeeper
+            // sometimes does.
             if (mayChangeRole && isObserver() != wasObserver) {
                 // observed: ZooKeeper closes the connections without a reply, and accepts clients again in its new role
                 stopServing(forwarder, "other role");

@@ -21,8 +21,8 @@ final class InjectedClients {
 
     private static final int HEARTBEAT_MILLIS = 500;
 
-    // Reference rocketmq#rocketmqs-java-client: The first request in a JVM loads many classes. On an overloaded
-    // machine, it can exceed the client's timeout of 3 s.
+    // Reference rocketmq#rocketmqs-java-client: The client's first request in a JVM loads many classes. On an
+    // overloaded machine, this request can exceed the client's timeout of 3 s.
     /** The first send of a JVM loads so many classes that the default of 3 s can end on a busy machine. */
     private static final int SEND_TIMEOUT_MILLIS = 10_000;
 

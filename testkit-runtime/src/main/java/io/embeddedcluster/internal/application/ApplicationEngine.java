@@ -33,7 +33,8 @@ public final class ApplicationEngine extends LiveEngine {
     public static final String DIED = "instance-failed";
 
     /**
-     * The number of instances of your application that the testkit runs. With a higher number, it throws an
+     * The number of instances of your application that a test can start with
+     * {@code World.application(name, count, factory)}. A higher {@code count} causes an
      * {@code IllegalArgumentException}.
      */
     @Limit("Explorations")

@@ -22,11 +22,11 @@ public final class LinePort implements AutoCloseable {
 
     // Reference programs#effects-of-a-process: Your code connects to the TCP address in the environment variable
     // `EFFECTS_ADDRESS`, sends a line such as `effect shipped order-7`, and waits for the answer `ok`. This adds
-    // `order-7` to the list `world.effects("shipped")`.
-    // Reference programs#effects-of-a-process: A test in another language can report and check effects in the same way.
-    // Start the test with the testkit's [`explore` command](../ci.md#explore-a-command), which sets `EFFECTS_ADDRESS`
-    // for the test too. At this address, the test can also send [the commands](#commands) `effects` and
-    // `check-effects`, which count and check the reported work.
+    // `order-7` to a list named `shipped`, which your test can [check](../checks.md#effects).
+    // Reference programs#effects-of-a-process: A test in another language can report and check effects too. Start the
+    // test with the testkit's [`explore` command](../ci.md#explore-a-command), which puts a TCP address into the
+    // environment variable `EFFECTS_ADDRESS`. To this address, the test sends [the commands](#checks-and-reports)
+    // `effect`, `effects` and `check-effects`, which report, count and check the work.
     /** The command with which a process reports an effect. */
     public static final String EFFECT_USAGE = "effect <list> <name>";
 

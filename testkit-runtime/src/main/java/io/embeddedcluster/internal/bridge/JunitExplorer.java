@@ -28,10 +28,10 @@ public interface JunitExplorer {
     /** {@return the names of the settings of explorations} */
     Set<String> settings();
 
-    // Reference exploration#the-setup-of-an-explored-test: An `@ExploreTest` runs in extra JVMs, the *workers*. Each
-    // worker usually calls your `@BeforeAll` method only once, for all its runs. It calls `@BeforeAll` before each run
-    // if the class has `Lifecycle.PER_CLASS`. It also does so if the testkit [injects the
-    // cluster](../junit.md#parameters-and-fields) into a static field, or into a parameter of `@BeforeAll`.
+    // Reference exploration#the-setup-of-an-explored-test: An `@ExploreTest` runs in extra JVMs. Each JVM usually calls
+    // your `@BeforeAll` method only once, for all its runs. It calls `@BeforeAll` before each run if the class has
+    // `Lifecycle.PER_CLASS`. It also does so if the testkit [injects the cluster](../junit.md#parameters-and-fields)
+    // into a static field, or into a parameter of `@BeforeAll`.
     // Reference exploration#the-setup-of-an-explored-test: If the class of an `@ExploreTest` has an `@AfterAll` method,
     // the test runs in [extra JVMs](#slower-modes) only if you set `embeddedcluster.explore.workers`. Each run then
     // calls both `@BeforeAll` and `@AfterAll`.
@@ -69,12 +69,11 @@ public interface JunitExplorer {
 
     // Reference exploration#waits-that-cause-trouble: your test waits in a way that an exploration [cannot
     // extend](#the-hold), as with `Thread.join` | The wait can end before your application has recovered from a fault.
-    // You can then get a false bug report: if the test closes the application too early, or if the application needs
-    // many seconds to report an error
+    // This can cause a false bug report if the test then closes the application, or if the application needs many
+    // seconds to report an error
     // Reference exploration#waits-that-cause-trouble: your test must see a temporary state, such as "in progress" |
-    // After a fault, an exploration extends the waits of a test until the application has finished, so this test would
-    // miss its state and fail. The testkit then extends only the last wait of the test, or no wait, and its summary
-    // says so
+    // After an extended wait, this state would be over, and the test would fail. So the testkit extends only the last
+    // wait of the test, or no wait, and its summary says so
     // Reference exploration#waits-that-cause-trouble: your application lies in the test sources, and runs on the thread
     // of the test | An exploration cannot distinguish the waits of the application from the waits of the test. So after
     // a fault, it extends both
@@ -82,8 +81,9 @@ public interface JunitExplorer {
     void proceed(Invocation<Void> method, ExtensionContext test) throws Throwable;
 
     // Reference exploration#waits-that-cause-trouble: a run fails with a timeout of your application, of an HTTP client
-    // or of `assertTimeoutPreemptively` | An exploration usually moves the clock forward while all threads wait. In
-    // this mode, it reports no bug for the timeout, and lists the run as [not judged](../explore-results.md#not-judged)
+    // or of `assertTimeoutPreemptively` | By default, the clock of an exploration jumps forward while all threads wait.
+    // In this mode, such a timeout counts as no bug, and the summary lists the run as [not
+    // judged](../explore-results.md#not-judged)
     // Reference exploration#waits-that-cause-trouble: your test has JUnit's `@Timeout` | `@Timeout` has no effect in
     // the [extra JVMs](#slower-modes) that run the test and skip idle time. Instead, the testkit ends a test that still
     // waits after about five minutes, including the skipped time. A slow test, and a test with a [long

@@ -49,7 +49,8 @@ public final class LastingParts {
     }
 
     // Reference exploration#the-setup-of-an-explored-test: a static container with a fixed port, which
-    // `testkit-drop-in` replaces | the same port. So the runs cannot overlap, and follow one another in a single JVM
+    // `testkit-drop-in` replaces | servers at this fixed port. Two runs cannot share the port, so the runs follow one
+    // another in a single JVM
     /**
      * Adds a fixed port. A worker starts the same containers, so this JVM lends it their ports.
      *

@@ -113,7 +113,7 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
     // agent](operating-systems.md#the-agent-in-the-jvm-of-the-test), which reads the stack traces | the calls whose
     // answer the thread of the test is waiting for, and the messages that are probably the test's input
     // Reference exploration#whose-call-it-is: the test is an external command, such as `npm test` | only the messages
-    // that are probably the test's input
+    // that the test has probably sent to the application as input
     @Override
     public synchronized Caller of(Occurrence call) {
         EdgeRequest request = call.request();
@@ -132,9 +132,9 @@ public final class RequestCallers implements CallerSource, AutoCloseable {
         return caller;
     }
 
-    // Reference exploration#whose-call-it-is: If the stack trace has no class of your project, because a framework or a
-    // reactive stream makes the call, the call belongs to the application. The exception is a message that the test has
-    // probably sent as its input.
+    // Reference exploration#whose-call-it-is: If a framework or a reactive stream makes a call, the stack trace has no
+    // class of your project. The testkit then attributes the call to the application, unless it sends a message that is
+    // probably input from the test.
     private Caller decide(Occurrence call, Optional<Caller> noted) {
         return switch (call.role()) {
             case SENDS -> ofSend(call, noted);

@@ -18,8 +18,8 @@ public interface ClientAddresses {
     // Reference settings#addresses: RocketMQ | `rocketmq.namesrv.addr`
     // Reference settings#addresses: a ZeroMQ proxy that you have named `feed` | `zeromq.feed` is the endpoint for
     // sockets that connect, and `zeromq.feed.bind` is the endpoint for the socket that binds
-    // Reference settings#addresses: a proxy that you have named `db`, as in `world.link("db", …)` | `link.db` is the
-    // address of the proxy. A proxy in front of a database has `sql.db.url` and `sql.db.address`
+    // Reference settings#addresses: a [TCP proxy](../junit.md#several-systems) that you have named `db` | `link.db` is
+    // the address of the proxy. An [SQL proxy](../databases.md) has `sql.db.url` and `sql.db.address`
     /**
      * Returns the settings of an instance's clients.
      *
@@ -35,7 +35,7 @@ public interface ClientAddresses {
 
     // Reference settings#addresses: For tests in other languages, the commands `run` and `explore` of [a stand-alone
     // program](programs.md) pass the same addresses in environment variables, such as `BOOTSTRAP_SERVERS`. The command
-    // `start` prints the addresses, but leaves out the logins, `redis.url` and `rabbitmq.uri`.
+    // `start` prints the addresses, but no users or passwords, and neither `redis.url` nor `rabbitmq.uri`.
     /** {@return the addresses and logins for a client that is no instance, under the keys of the stand-alone programs} */
     Map<String, String> directProperties(RunningCluster cluster);
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 public final class StoredValues {
 
     /**
-     * The number of Redis keys, znodes or tables whose contents an exploration compares between the runs with and without a fault. A
-     * server with more is not compared. The same limit applies to the values in one key or table. If a topic, queue or list has more
-     * entries, the exploration compares only its length.
+     * The number of Redis keys, znodes or tables whose contents an exploration compares between the runs with and
+     * without a fault. If a server has more, the exploration does not compare its data. The same limit applies to the
+     * values in one key or table. If a topic, queue or list has more entries, the exploration compares only its length.
      */
     @Limit("Explorations")
     public static final int MAX_COUNT = 1_000;

@@ -40,7 +40,8 @@ final class ClusterProgram {
     void announce(Runnable closing, List<String> lines, PrintWriter out) throws IOException {
         ReadyFile ready = new ReadyFile(List.copyOf(lines));
         // Reference operating-systems#differences: On Windows, stop [a stand-alone program](programs.md) with Ctrl-C
-        // instead of SIGTERM, so that it can clean up. A killed program leaves its `--ready-file` behind.
+        // instead of SIGTERM, so that it can clean up. A killed program does not delete the file of addresses that
+        // `--ready-file` names.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(closing, ready), "testkit-close"));
         ready.lines().forEach(out::println);
         if (readyFile != null) {

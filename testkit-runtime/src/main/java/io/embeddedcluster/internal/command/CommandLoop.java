@@ -34,8 +34,8 @@ public final class CommandLoop {
         commands.ask(QUIT, 0, words -> "");
     }
 
-    // Reference programs#commands: A line that begins with `#` is a comment. The line ends and byte order marks of
-    // Windows are accepted.
+    // Reference programs#commands: A line that begins with `#` is a comment. The program accepts CRLF and byte order
+    // marks.
     /** Executes one command. If it fails, the answer gives the reason. */
     public Answer obey(String line) {
         String command = line.strip();

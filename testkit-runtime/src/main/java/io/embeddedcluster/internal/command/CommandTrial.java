@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 /** One execution of a test in any language. It gets the addresses of the clusters in its environment. Threading: the thread of the run. */
 final class CommandTrial implements ProgramExplorer.Execution {
 
-    // Reference programs#explorations: time limit | An exploration ends your test command after ten minutes. In a run
-    // with faults, it ends the command after five minutes plus twice the time of a run without faults, if this comes
-    // first. A long fault extends this time
+    // Reference programs#explorations: time limit | Your test command gets at most ten minutes. Within this limit, a
+    // run with faults gets five minutes plus twice the time of a run without faults, and more for [a fault that lasts
+    // minutes](faults-by-name.md#long-faults)
     private static final Duration EXPLORED_LIMIT = Duration.ofMinutes(10);
     private static final Duration VISIBLE_LIMIT = Duration.ofDays(1);
 
@@ -34,8 +34,8 @@ final class CommandTrial implements ProgramExplorer.Execution {
     CommandTrial(LaunchedWorld launched, CommandOptions options) {
         this.launched = launched;
         this.options = options;
-        // Reference programs#explorations: the addresses in the environment of your test command | `REDIS_URL`,
-        // `RABBITMQ_URL` and `AMQP_URL` include the login
+        // Reference programs#explorations: the addresses in the environment of your test command | The variables
+        // `REDIS_URL`, `RABBITMQ_URL` and `AMQP_URL` include the user and the password
         this.addresses = Stream.concat(
                         launched.logins().stream(),
                         launched.openLinks(options.ofWorld.links, options.ofWorld.databases).stream())
@@ -58,8 +58,9 @@ final class CommandTrial implements ProgramExplorer.Execution {
         return launched.world();
     }
 
-    // Reference programs#explorations: how the testkit [judges a run](../explore-results.md) | It looks at the exit
-    // status of your test command, at the time until the command exits, and at the requests that the servers have seen
+    // Reference programs#explorations: how the testkit [decides whether a run shows a bug](../explore-results.md) | It
+    // looks at the exit status of your test command, at the time until the command exits, and at the requests that the
+    // servers have seen
     @Override
     public void proceed() throws Throwable {
         if (options.application != null) {

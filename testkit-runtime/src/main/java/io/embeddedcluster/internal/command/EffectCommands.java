@@ -29,8 +29,8 @@ final class EffectCommands {
             world.effects(words.get(0)).add(words.get(1));
             return "";
         });
-        // Reference programs#checks-and-reports: `effects <list>` | answers how many entries the command `effect` has
-        // added to this list
+        // Reference programs#checks-and-reports: `effects <list>` | the number of entries in this list of [work that
+        // your application has reported](#effects-of-a-process)
         commands.ask(
                 "effects <list>",
                 1,

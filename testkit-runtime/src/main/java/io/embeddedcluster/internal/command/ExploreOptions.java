@@ -62,9 +62,9 @@ final class ExploreOptions {
             description = "A fault that only some deployments have, such as read-only; repeatable.")
     private List<String> also = new ArrayList<>();
 
-    // Reference programs#explorations: your test command must succeed after every fault | Pass `--fail
-    // unknown`. The program then exits with 1 not only for a bug (`violation` and `deadline`), but
-    // also for a run that it [could not judge](../explore-results.md#not-judged) (`unknown`)
+    // Reference programs#explorations: you want your test command to succeed after every fault | Pass `--fail unknown`.
+    // The program then exits with 1 for a bug, and also for a run that [neither proves nor excludes a
+    // bug](../explore-results.md#not-judged)
     @Option(
             names = "--fail",
             paramLabel = "<results>",
@@ -73,8 +73,9 @@ final class ExploreOptions {
                     "What gives the status 1: some of violation, deadline, note, unknown and unexplored, or none; violation,deadline by default.")
     private @Nullable String fail;
 
-    // Reference programs#explorations: [servers that do not belong to the test](exploration.md#your-own-stores) | You
-    // allow such servers with `--outside`. A server that you pass to `--link` or `--sql` is allowed already
+    // Reference programs#explorations: [servers that do not belong to the test](exploration.md#your-own-stores) | Your
+    // command may use such a server only if you allow it with `--outside`, or put a proxy in front of it with `--link`
+    // or `--sql`
     @Option(
             names = "--outside",
             paramLabel = "<host:port,...>",
@@ -89,8 +90,8 @@ final class ExploreOptions {
             description = "File with accepted bugs; " + Explorer.ACCEPTED_FINDS + " by default, if it exists.")
     private @Nullable Path accepted;
 
-    // Reference programs#explorations: `--parallel` | It lets several runs work at once, unless `--sql` adds a
-    // database. The run from which the testkit writes a bug report always takes place alone
+    // Reference programs#explorations: `--parallel` | It makes several runs at once, unless you pass a database with
+    // `--sql`. The run from which the testkit writes a bug report always takes place alone
     @Option(
             names = "--parallel",
             paramLabel = "<n>",

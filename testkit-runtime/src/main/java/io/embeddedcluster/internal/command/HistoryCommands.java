@@ -27,16 +27,16 @@ final class HistoryCommands {
                         .map(HistoryCommands::withoutSecrets)
                         .toList()));
         // Reference programs#checks-and-reports: `check` | answers with an error if the servers have broken one of
-        // their guarantees, or if no client has written
+        // their guarantees, or if no client has written any data to check
         commands.ask("check", 0, words -> world.check().summary());
-        // Reference programs#checks-and-reports: `check-strictly` | like `check`, but also fails for losses and
-        // duplicates that the system allows. Needs `--history`
+        // Reference programs#checks-and-reports: `check-strictly` | answers with an error for a broken guarantee of the
+        // servers, and also for a loss or duplicate that a config such as `acks=1` allows. Needs `start --history`
         commands.ask("check-strictly", 0, words -> checkStrictly());
         // Reference programs#checks-and-reports: `findings` | JSON: the problems that the [recorded
-        // requests](../checks.md#histories) show, such as a lost record. Needs `--history`
+        // requests](../checks.md#histories) show, such as a lost record. Needs `start --history`
         commands.ask("findings", 0, words -> Json.of(history().findings()));
-        // Reference programs#checks-and-reports: `report <file>` | writes a picture of the run as one HTML file, and
-        // answers with its path
+        // Reference programs#checks-and-reports: `report <file>` | writes [a timeline of the
+        // run](reports.md#the-page-of-a-run) as one HTML file, and answers with its path
         commands.askWithText("report <file>", 1, words -> report(Path.of(words.get(0))));
     }
 

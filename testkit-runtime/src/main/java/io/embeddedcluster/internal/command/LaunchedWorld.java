@@ -75,8 +75,8 @@ public final class LaunchedWorld implements AutoCloseable {
     /** As {@link #open}, but without the Toxiproxy server and the seed. */
     List<String> openLinks(List<String> links, List<String> databases) {
         List<String> lines = new ArrayList<>();
-        // Reference programs#printed-keys: `rabbitmq.http`, `rabbitmq.tls.ca` | the URL of RabbitMQ's management API,
-        // and the path of the PEM file with the certificate that clients must trust
+        // Reference programs#printed-keys: `rabbitmq.http`, `rabbitmq.tls.ca` | `rabbitmq.http` is the URL of the
+        // management API. `rabbitmq.tls.ca` is the path of the PEM certificate that clients must trust
         systems.forEach(system -> lines.addAll(system.lines()));
         for (String link : links) {
             String[] parts = link.split("=", 2);

@@ -39,9 +39,10 @@ public final class MergeCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    // Reference programs#explorations: `merge`, which joins the results of the jobs that ran with `--shard` | It exits
-    // with 1 if there is a bug, or if the result of a job is missing or repeated. It also exits with 1 if a test
-    // command, an `@ExploreTest` or the whole build has no [judged](../explore-results.md#not-judged) run with a fault
+    // Reference programs#explorations: `merge`, which joins the results of CI jobs that have split an exploration with
+    // `--shard` | It exits with 1 if there is a bug, or if the result of a job is missing or repeated. It also exits
+    // with 1 if a test command, an `@ExploreTest` or the whole build has no run with a fault that [proves or excludes a
+    // bug](../explore-results.md#not-judged)
     @Override
     public Integer call() throws IOException {
 

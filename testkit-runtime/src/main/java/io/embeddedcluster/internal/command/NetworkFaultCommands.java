@@ -25,8 +25,8 @@ final class NetworkFaultCommands {
 
     void addTo(CommandTable commands) {
         // Reference programs#network-faults: `link <name> <host:port>` | puts a proxy in front of any TCP service, as
-        // `--link` does, and answers with its address. Connect your application to the proxy, and use its name as a
-        // `<node>`
+        // `--link` does, and answers with the proxy's address. Connect your application to this address. In other
+        // commands, `<name>` then works like the name of a server
         commands.ask(
                 "link <name> <host:port>",
                 2,
@@ -45,12 +45,13 @@ final class NetworkFaultCommands {
                 "lag <node> <time>",
                 2,
                 words -> inject(words.get(0), (faults, node) -> faults.lag(node, Quantities.time(words.get(1)))));
-        // Reference programs#network-faults: `cut <link>` | all data waits until the fault ends
+        // Reference programs#network-faults: `cut <link>` | no data passes, and the waiting data arrives when the fault
+        // ends
         onLink(commands, "cut", LinkFaults::cut);
         // Reference programs#network-faults: `black-hole <link>` | all data is lost, but connections stay open
         onLink(commands, "black-hole", LinkFaults::blackHole);
-        // Reference programs#network-faults: `silence <link>` | the open connections fall silent, and new connections
-        // work
+        // Reference programs#network-faults: `silence <link>` | the open connections carry no more data, but stay open.
+        // New connections work
         onLink(commands, "silence", LinkFaults::silence);
         // Reference programs#network-faults: `reset-sender <link>` | resets the open connections only at the sender:
         // with `client->broker-1`, the broker notices nothing
@@ -63,7 +64,8 @@ final class NetworkFaultCommands {
                 "bandwidth",
                 "<bytes-per-second>",
                 (link, word) -> link.bandwidth(Quantities.whole("bytes-per-second", word, 1, Long.MAX_VALUE)));
-        // Reference programs#network-faults: `loss <link> <probability>` | some data is lost, and TCP sends it again
+        // Reference programs#network-faults: `loss <link> <probability>` | imitates packet loss: some data arrives
+        // late, as if TCP had sent it again
         onLink(commands, "loss", "<probability>", (link, word) -> link.loss(Quantities.number("probability", word)));
         // Reference programs#network-faults: `reset <link>` | resets the open connections, once
         commands.ask("reset <link>", 1, words -> names.link(words.get(0)).reset() + " connections reset");

@@ -18,7 +18,7 @@ final class NodeCommands {
     }
 
     void addTo(CommandTable commands) {
-        // Reference programs#nodes: `status` | for each node: up, down or paused; and the number of active faults
+        // Reference programs#nodes: `status` | whether each node is up, down or paused, and how many faults are active
         commands.ask("status", 0, words -> status());
         // Reference programs#nodes: `kill <node>` | ends the node as `kill -9` does
         onNodeOrZone(commands, "kill", ClusterNode::kill, Zone::kill);

@@ -60,7 +60,7 @@ final class TestProcess implements AutoCloseable {
         return family.first().exitValue();
     }
 
-    // Reference programs#explorations: processes that your test command leaves behind | The testkit ends them too. On
+    // Reference programs#explorations: processes that your test command leaves behind | The testkit ends them. On
     // Windows and macOS, it misses a process whose parent has exited right after starting it
     @Override
     public void close() {

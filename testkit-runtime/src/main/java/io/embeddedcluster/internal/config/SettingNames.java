@@ -32,18 +32,20 @@ public final class SettingNames {
     /** The settings of all modules. One build can pass a setting to tests that lack its module. */
     public static final List<String> ALL = List.of(
             // Reference settings#settings: `embeddedcluster.bootstrap.servers`, `embeddedcluster.client.properties` |
-            // the address, or a file with client properties, if the tests run on a [Kafka cluster that is already
-            // running](kafka.md#the-engine-existing)
+            // To test on a [Kafka cluster that is already running](kafka.md#the-engine-existing), set
+            // `embeddedcluster.bootstrap.servers` to its address, or `embeddedcluster.client.properties` to a file of
+            // client properties
             "embeddedcluster.bootstrap.servers",
-            // Reference settings#settings: `embeddedcluster.brokers`, `embeddedcluster.quorum` | the number of Kafka
-            // brokers, and the number of ZooKeeper servers
+            // Reference settings#settings: `embeddedcluster.brokers`, `embeddedcluster.quorum` | `brokers` is the
+            // number of Kafka brokers. `quorum` is the number of ZooKeeper servers
             "embeddedcluster.brokers",
             "embeddedcluster.client.properties",
             // Reference settings#settings: `embeddedcluster.dropIn` | whether [`testkit-drop-in`](../drop-in.md)
-            // replaces containers and `@EmbeddedKafka` by the testkit's servers. `false` turns this off. `explore`
-            // turns it on only in a build with `embeddedcluster.explore=true`
+            // replaces containers and `@EmbeddedKafka` by the testkit's servers. `false` turns this off. The value
+            // `explore` turns it on only in a build with `embeddedcluster.explore=true`
             "embeddedcluster.dropIn",
-            // Reference settings#settings: `embeddedcluster.dropIn.docker` | images that always run in Docker, such as
+            // Reference settings#settings: `embeddedcluster.dropIn.docker` | images that
+            // [`testkit-drop-in`](../drop-in.md) does not replace, so they run in Docker, such as
             // `redis,confluentinc/cp-kafka:7.6.1`
             "embeddedcluster.dropIn.docker",
             // Reference settings#settings: `embeddedcluster.dropIn.ignore` | [the parts of a container's
@@ -52,8 +54,8 @@ public final class SettingNames {
             "embeddedcluster.dropIn.ignore",
             // Reference settings#settings: `embeddedcluster.dropIn.links` | whether the testkit puts a proxy in front
             // of [brokers that run in Docker](drop-in.md#links-to-brokers-in-docker), so that it can inject faults. By
-            // default, it does so in a build with `embeddedcluster.explore=true`. A Redis or Valkey container also gets
-            // a proxy by default, if only its version keeps the testkit from replacing it
+            // default, it does so in a build with `embeddedcluster.explore=true`, and for [some releases of Redis and
+            // Valkey](drop-in.md#links-to-brokers-in-docker) in every build
             "embeddedcluster.dropIn.links",
             // Reference settings#settings: `embeddedcluster.engine`, `embeddedredis.engine`, `embeddedrabbit.engine` |
             // runs the tests on real servers instead of the testkit's servers. See the values for
@@ -63,8 +65,8 @@ public final class SettingNames {
             // test](../explore.md)
             "embeddedcluster.explore",
             // Reference settings#settings: `embeddedcluster.explore.also` | the optional faults that each exploration
-            // adds to [the attribute `also` of `@ExploreTest`](../explore.md#choose-the-faults). Put commas between
-            // several names
+            // tries, in addition to [the attribute `also` of `@ExploreTest`](../explore.md#choose-the-faults). Put
+            // commas between several names
             "embeddedcluster.explore.also",
             // Reference settings#settings: `embeddedcluster.explore.minutes` | [one time limit for all explorations of
             // a test JVM](../ci.md#explore-each-night). By default, there is no such limit
@@ -91,7 +93,7 @@ public final class SettingNames {
             // jobs](../ci.md#explore-each-night). With `2/8`, this job runs the second of eight parts
             "embeddedcluster.explore.shard",
             // Reference settings#settings: `embeddedcluster.explore.time` | With `skipped`, the default, an exploration
-            // lets the clock jump forward while all threads wait. With `real`, it uses the real clock
+            // lets the clock jump forward while all threads wait. With `real`, each wait takes its full time
             "embeddedcluster.explore.time",
             // Reference settings#settings: `embeddedcluster.explore.workers` | the number of [extra
             // JVMs](exploration.md#slower-modes) in which an exploration runs your test. With `0`, all runs take place
@@ -103,8 +105,9 @@ public final class SettingNames {
             // Reference settings#settings: `embeddedcluster.history` | `true` lets all clusters record the requests of
             // their clients in a [history](../checks.md#histories)
             "embeddedcluster.history",
-            // Reference settings#settings: `embeddedcluster.kafka.home`, `embeddedcluster.kafka.image` | the
-            // installation folder or the Docker image, if the tests run on a [real Kafka](kafka.md#engines)
+            // Reference settings#settings: `embeddedcluster.kafka.home`, `embeddedcluster.kafka.image` | If the tests
+            // run on a [real Kafka](kafka.md#engines), `home` names its installation folder, or `image` names its
+            // Docker image
             "embeddedcluster.kafka.home",
             "embeddedcluster.kafka.image",
             "embeddedcluster.quorum",
@@ -157,8 +160,8 @@ public final class SettingNames {
     }
 
     // Reference settings#misspelled-settings: begins with the prefix of one system, such as `embeddedredis.` |
-    // `embeddedredis.port` | It prints a warning. If the name is a property and not an environment variable, each test
-    // with the annotation of this system, here `@EmbeddedRedis`, also fails
+    // `embeddedredis.port` | It prints a warning. Each test with this system's annotation, here `@EmbeddedRedis`, also
+    // fails, unless the name is an environment variable
     /**
      * As {@link #check()}, for a test that declares a system. It refuses each unknown property behind the prefix of this system.
      *

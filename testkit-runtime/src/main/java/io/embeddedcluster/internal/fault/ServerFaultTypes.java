@@ -37,8 +37,9 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
     private static final Duration SHORT = Duration.ofMillis(500);
 
     // Reference faults-by-name#faults-of-requests-and-servers: at any request | `short-outage`, `outage` | no server of
-    // the cluster is reachable for 0.5 s, or for 5 s with `outage`. An exploration tries `short-outage` only if it runs
-    // with the real clock. A schema registry has [outages of its own](schema-registry.md#faults-by-name)
+    // the cluster is reachable. `short-outage` lasts 0.5 s, and `outage` lasts 5 s. An exploration tries `short-outage`
+    // only if it [cannot skip idle time](exploration.md#slower-modes). A schema registry has [outages of its
+    // own](schema-registry.md#faults-by-name)
     // Reference faults-by-name#long-faults: `long-outage` | no server of the cluster is reachable for 150 s
     // Reference faults-by-name#long-faults: `outage-of-answers` | for 150 s, the servers of the cluster handle the
     // requests, but all answers are lost
@@ -65,8 +66,8 @@ record ServerFaultTypes(Engine engine, FaultInjector faults, Supplier<? extends 
     // `restart-server` | the server dies, and starts again. With `restart-server-before`, it dies before it handles the
     // request. With `restart-server`, it handles the request, and dies before it answers
     // Reference faults-by-name#long-faults: `restart-server-late`, `lose-leader-for-long` | a server is down for 90 s.
-    // With `restart-server-late`, this is the server that has got the request, and the cluster must have several nodes.
-    // With `lose-leader-for-long`, it is the leader of a RabbitMQ queue
+    // With `restart-server-late`, this is the server that gets the request which triggers the fault, and the cluster
+    // must have several nodes. With `lose-leader-for-long`, it is the leader of a RabbitMQ queue
     private Stream<FaultType> deaths() {
         String restarted = "{node} was killed and started again";
         Stream<FaultType> restarts = Stream.of(

@@ -105,8 +105,8 @@ public final class UnfiredFaults {
 
     // Reference faults-by-name#faults-by-name: If a script of a [stand-alone program](programs.md) injects a fault that
     // never fires, the program prints a line on the standard error stream when it ends. With `--fail-on-error`, it
-    // exits with 1. To avoid both, let the script send the command `faults`, which asks how often each fault has fired.
-    // Like `timesFired()` in Java, this turns the check off.
+    // exits with 1. If the fault need not fire, let the script send the command `faults`, which asks how often each
+    // fault has fired. The program then does not complain. In Java, `timesFired()` has the same effect.
     /** Takes all complaints, unless a test runs: its end takes them, and knows whether the test has failed already. */
     public List<String> takeUnlessTestRuns() {
         synchronized (this) {

@@ -8,10 +8,11 @@ import java.util.Locale;
 public final class HeapBudget {
 
     /**
-     * The share of the heap that a check of effects may use. Such a check compares the work of your application (the effects) with the
-     * messages that caused it. The effects and the messages may each fill this share. Each needs about 200 bytes plus twice the size
-     * of its text. Most effects need only 20 bytes: those with exactly one cause in a list or in Kafka, in a check that ignores the
-     * order. Beyond the limit, the check reports {@code incomplete-history}.
+     * The share of the heap for a check that compares your application's work (its effects, such as shipped orders)
+     * with the messages that caused the work. The effects may fill this share, and so may the messages. An effect or
+     * message needs about 200 bytes plus twice the size of its text. If the check ignores the order, most effects need
+     * only 20 bytes. This applies to an effect that matches exactly one Kafka record, or one entry of another list of
+     * effects. Beyond the limit, the check reports {@code incomplete-history}.
      */
     @Limit("Checks")
     private static final int HEAP_PERCENT = 40;

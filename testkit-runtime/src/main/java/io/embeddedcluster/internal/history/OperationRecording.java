@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 public abstract class OperationRecording<T> implements AutoCloseable {
 
     /**
-     * The size of the part of a history (the recorded requests of clients) that stays in the heap. The rest moves into a temporary
-     * file. A check reads the whole history, and reports {@code incomplete-history} if this would fill more than three quarters of the
-     * heap. So call {@code history().clear()} now and then in a long test.
+     * The size of the part of a history (the recorded requests of clients) that stays in the heap. The rest moves into
+     * a temporary file. A check reads the whole history, and reports {@code incomplete-history} if the history would
+     * fill more than three quarters of the heap. So call {@code history().clear()} now and then in a long test.
      */
     @Limit("Checks")
     private static final long MEMORY_BYTES = 32 << 20;
@@ -37,8 +37,8 @@ public abstract class OperationRecording<T> implements AutoCloseable {
     private static final long HEAP_BYTES_PER_OPERATION = 160;
 
     /**
-     * The number of requests that a history can follow while they wait for their answers. With more, the history records the oldest
-     * request as unanswered.
+     * The number of requests that can wait for their answers at once while the testkit records the requests of clients.
+     * With more, the testkit records the oldest request as unanswered.
      */
     @Limit("Checks")
     static final int MAX_UNANSWERED = 100_000;

@@ -14,7 +14,7 @@ final class Exchange {
     // Reference http#what-the-link-changes: The stub sees the proxy's port as the remote port, and not the client's
     // port.
     // Reference http#what-the-link-changes: If a client disconnects before it has the answer to a write, such as a
-    // `POST`, the proxy keeps its connection to the stub open for up to 10 s.
+    // `POST`, the proxy stays connected to the stub for up to 10 s. A retry of the client may need the answer.
     /** The stub gets this time to finish an answer whose client has gone, because a repeat may need the answer. */
     private static final Duration FINISH_LIMIT = Duration.ofSeconds(10);
 

@@ -54,8 +54,8 @@ final class HttpAdapter extends SystemAdapter {
     // Reference http#faults-by-name: a request | `answer-503`, `answer-429` | the client gets this status, and the stub
     // sees nothing
     // Reference http#faults-by-name: a request | `no-answer` | the request never gets an answer, and its connection
-    // stays open. This fault [lasts for minutes](faults-by-name.md#long-faults). If your client is still waiting after
-    // seven minutes, the testkit concludes that the client has no timeout
+    // stays open. If your client is still waiting [after seven minutes](faults-by-name.md#long-faults), the testkit
+    // concludes that the client has no timeout
     // Reference http#faults-by-name: a request | `outage-of-answers` | for 150 s, the stub handles the requests, but
     // the proxy holds all answers back
     @Override
@@ -116,13 +116,13 @@ final class HttpAdapter extends SystemAdapter {
     // Reference http#results: An exploration looks for lost and doubled HTTP writes. It
     // [compares](reports.md#the-difference-of-the-data) the writes that the stub has handled after a fault with its
     // writes in the runs without faults. A report lists their bodies under a name such as `endpoint POST /payments`.
-    // Reference http#results: The testkit does not know which requests your test verifies at its stub. So if a failed
-    // operation of your application has done all its work except an HTTP request, the exploration does not report [the
-    // bug `HALF DONE`](exploration.md#the-answer-of-a-call).
-    // Reference http#results: If a read fails, your application may go on with a [fallback
-    // value](exploration.md#a-fallback), such as a default price. This is no bug, although your test may fail. But the
-    // exploration recognizes a fallback only if it changes the stored data, or the answer that the test gets. Otherwise
-    // the exploration reports the failed test as a bug.
+    // Reference http#results: If an operation of your application fails halfway, an exploration reports [the bug `HALF
+    // DONE`](exploration.md#the-answer-of-a-call), but only for data that your test reads. The testkit cannot see which
+    // requests your test verifies at its stub. So it does not report this bug if only an HTTP request is missing.
+    // Reference http#results: If a read such as a `GET` fails, your application may go on with a [fallback
+    // value](exploration.md#a-fallback), such as a default price. Your test may then fail. The exploration excuses this
+    // failure if the fallback shows in the stored data, or in the application's answer to the test. Otherwise the
+    // exploration cannot see the fallback, and reports a bug.
     @Override
     public Optional<Map<Place, List<String>>> values() {
         return stub.log().writes();

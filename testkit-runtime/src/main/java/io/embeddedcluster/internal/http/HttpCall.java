@@ -25,8 +25,8 @@ public record HttpCall(HttpHead head, String body, RequestIdentity identity, Byt
 
     private static final Set<String> IDEMPOTENT_WRITES = Set.of("PUT", "DELETE");
 
-    // Reference http#moments: The name of a moment has the HTTP method and the path, without the query. So that calls
-    // with different ids have the same name, `#` replaces each path segment that has a digit. A version such as `v1`
+    // Reference http#moments: The name of a moment has the HTTP method and the path, without the query. `#` replaces
+    // each path segment that has a digit, so that requests with different ids share one name. A version such as `v1`
     // stays: `/v1/orders/o2/items` becomes `/v1/orders/#/items`.
     /** A segment with a digit, unless it is the version of an API. */
     private static final Pattern ID = Pattern.compile("(?<=/)(?!v\\d{1,2}(?:/|$))[^/\\d]*\\d[^/]*");

@@ -32,9 +32,9 @@ public final class HttpStub {
     }
 
     /**
-     * The total size of the HTTP requests that one proxy of the testkit holds at the same time. The limit is an eighth of the heap if
-     * that is less. If a further large request arrives, the proxy forwards the rest of this connection without decoding it, so no
-     * fault can hit its single requests.
+     * The total size of the HTTP requests that the testkit's proxy in front of your HTTP stub keeps in memory at the
+     * same time. The limit is an eighth of the heap if that is less. After a large request that exceeds the limit, the
+     * proxy only forwards the bytes of this connection, so faults can no longer hit individual requests.
      */
     @Limit("HTTP links")
     private static final int MOST_HELD_BYTES = 1 << 30;
@@ -102,8 +102,8 @@ public final class HttpStub {
     // this call for a call of the application, and can inject a fault into it. The reason is that the stack trace of a
     // reactive stream does not show the caller.
     // Reference http#calls-without-faults: If the test and the application share one HTTP client, the application can
-    // reuse a connection that the test has opened. This connection has no proxy, so it gets no faults. The summary says
-    // so.
+    // reuse a connection that the test has opened. This connection bypasses the testkit's proxy, so it gets no faults.
+    // The exploration says so in its [summary](../explore-results.md#read-the-summary).
     boolean isOfTest(String peer, HttpCall call) {
         return ofTest.have(peer, call.method(), call.head().target()) || call.isForAdmin();
     }

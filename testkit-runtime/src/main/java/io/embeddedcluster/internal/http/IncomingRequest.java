@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 final class IncomingRequest {
 
     /**
-     * The size of one HTTP request that the testkit's proxy can decode. From a larger request on, the proxy forwards the connection
-     * without decoding it, so no fault can hit a single request. The same limit applies to a response that the proxy stores to answer
-     * a repeated request.
+     * The size of one HTTP request that the testkit's proxy in front of your HTTP stub can decode. After a larger
+     * request, the proxy only forwards the bytes of this connection, so faults can no longer hit individual requests.
+     * The same limit applies to a response that the proxy stores to answer a repeated request.
      */
     @Limit("HTTP links")
     static final int MOST_BYTES = 16 << 20;
@@ -36,7 +36,7 @@ final class IncomingRequest {
     private final HttpReader reader = HttpReader.ofRequest(this::keepIfChunked);
     private boolean hasGotContinue;
 
-    // Reference http#calls-without-faults: The proxy forwards TLS, HTTP/2, WebSockets and [very large
+    // Reference http#calls-without-faults: The testkit's proxy forwards TLS, HTTP/2, WebSockets and [very large
     // requests](limits.md#http-links) as raw bytes, so it cannot inject a fault into an individual request. The summary
     // of the exploration names this traffic.
     /** Takes the bytes of this request, and returns why the connection must pass as bytes from now on, if it must. */

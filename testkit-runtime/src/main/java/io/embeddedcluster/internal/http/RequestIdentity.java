@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 public record RequestIdentity(String request, Optional<String> key, String sender, String contents) {
 
     /**
-     * How far the testkit's proxy searches the body of an HTTP request for an idempotency key. The proxy does not notice a key that
-     * comes later in the body.
+     * The number of bytes of a request's body that the testkit's proxy searches for an idempotency key, to recognize a
+     * repeated request. The proxy does not notice a key that comes later in the body.
      */
     @Limit("HTTP links")
     private static final int MOST_SEARCHED_BYTES = 1 << 20;
@@ -37,14 +37,14 @@ public record RequestIdentity(String request, Optional<String> key, String sende
     // or `idempotence`, followed by `key`, `token` or `id`, as in `X-Idempotency-Key`.
     private static final String NAME_OF_KEY = "idempoten(?:cy|ce)[-_]?(?:key|token|id)";
 
-    // Reference http#idempotency-keys: A parameter or a field is also a key if its name ends with `requestToken`,
-    // `clientToken`, `deduplicationId` or `dedupKey`.
+    // Reference http#idempotency-keys: A query parameter or a field of the body counts as a key if its name ends with
+    // `requestToken`, `clientToken`, `deduplicationId` or `dedupKey`.
     private static final String NAME_IN_FIELD = "(?:request|client)[-_]?token|dedup(?:lication|e)?[-_]?(?:key|id)";
 
     private static final String BEFORE_VALUE = "(?:\"\\s*+:\\s*+(?!null)\"?|[=>])";
 
-    // Reference http#idempotency-keys: A field `requestId` is a key only if its value is a UUID. If two requests have
-    // the same `requestId` but different bodies, they count as different requests.
+    // Reference http#idempotency-keys: A field `requestId` counts as a key, but only if its value is a UUID. If two
+    // requests have the same `requestId` but different bodies, they count as different requests.
     /** This field can also name a thing of the business, so only a generated value counts. As a header, it only traces a request. */
     private static final Pattern REQUEST_ID = Pattern.compile(
             "(?i)\\brequest[-_]?id" + BEFORE_VALUE + "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");

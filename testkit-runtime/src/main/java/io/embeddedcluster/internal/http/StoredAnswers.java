@@ -52,17 +52,18 @@ final class StoredAnswers {
         return Set.copyOf(repeatedMoments);
     }
 
-    // Reference http#repeated-requests: a read, such as a `GET` | a fault has lost the first answer | the first answer
-    // Reference http#repeated-requests: a `PUT` | a fault has lost the first answer. It also answers if the first `PUT`
-    // has succeeded, and the same client has not written to this path since | the first answer
-    // Reference http#repeated-requests: a `DELETE` | a fault has lost the first answer. It also answers if the first
-    // `DELETE` has succeeded, and the same client has not written to this path since | 404 if the first request has
-    // succeeded, and else the first answer
-    // Reference http#repeated-requests: a write with an [idempotency key](#idempotency-keys) | a fault has lost the
-    // first answer, or the first request has succeeded | the first answer. If the same client reuses the key with
-    // another body, the status 422
-    // Reference http#repeated-requests: any other `POST` or `PATCH` | never | the stub sees it twice, as the real
-    // service would
+    // Reference http#repeated-requests: a read, such as a `GET` | if a fault has dropped the stub's first answer | this
+    // first answer
+    // Reference http#repeated-requests: a `PUT` | if a fault has dropped the stub's first answer. Also if the first
+    // `PUT` has succeeded, and the same client has not written to this path since | the stub's first answer
+    // Reference http#repeated-requests: a `DELETE` | if a fault has dropped the stub's first answer. Also if the first
+    // `DELETE` has succeeded, and the same client has not written to this path since | 404 if the first `DELETE` has
+    // succeeded, and else the stub's first answer
+    // Reference http#repeated-requests: a write with an [idempotency key](#idempotency-keys) | if a fault has dropped
+    // the stub's first answer, or the first request has succeeded | the stub's first answer. A client that reuses its
+    // key with another body gets the status 422
+    // Reference http#repeated-requests: a `POST` or `PATCH` without an idempotency key | never | a new answer from the
+    // stub, which sees the request twice, as the real service would
     // Reference http#repeated-requests: If a broker delivers a message twice, your application may send the same `GET`
     // twice, and both reach the stub. So let the stub answer a read any number of times.
     /** {@return the answer to an earlier request, if the link must answer this request by itself} The stub can still be busy with it. */
@@ -80,10 +81,11 @@ final class StoredAnswers {
 
     // Reference http#repeated-requests: Some applications send the same successful write twice even without a fault,
     // and their tests expect both calls at the stub. An exploration notices this in its runs without faults. The proxy
-    // then passes the second write on to the stub, unless a fault has lost the first answer.
-    // Reference http#repeated-requests: A proxy that you have added with `world.httpLink` keeps each repeat of a
-    // successful idempotent write from the stub, and answers it itself. It does so even if your application repeats
-    // this write without a fault.
+    // then passes the second write on to the stub. It answers this write itself only if a fault has dropped the first
+    // answer.
+    // Reference http#repeated-requests: If you [add the proxy yourself with
+    // `World.httpLink`](../http.md#in-a-plain-test), it answers each repeat of a successful idempotent write, such as a
+    // `PUT`. The stub never sees the repeat, even in a run without faults.
     private boolean countsRepeat(HttpCall call) {
         if (repeatedMoments.size() < MOST_ANSWERS) {
             repeatedMoments.add(call.moment());

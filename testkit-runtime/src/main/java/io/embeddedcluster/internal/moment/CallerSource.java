@@ -18,7 +18,8 @@ public interface CallerSource {
     // Reference exploration#calls-on-the-wrong-side: the classes of the application lie in `src/test` | The testkit
     // recognizes the test's own messages, SQL statements and consumers. But it takes the test's other calls, such as
     // Redis commands, for calls of the application, and injects faults into them. The same happens to a test helper,
-    // such as a fake payment service. You can then get a wrong bug report | make these calls in `@BeforeEach`
+    // such as a fake payment service. You can then get a wrong bug report | move the test's other calls into
+    // `@BeforeEach`
     // Reference exploration#calls-on-the-wrong-side: the test and the application send to the same topic or queue at
     // the same time | The testkit spares the application's message as well as the test's message, so it can miss a bug
     // | none
@@ -49,10 +50,10 @@ public interface CallerSource {
         return Optional.empty();
     }
 
-    // Reference exploration#calls-on-the-wrong-side: the summary says that the exploration could use neither [extra
-    // JVMs](#slower-modes) nor the testkit's [Java agent](operating-systems.md#the-agent-in-the-jvm-of-the-test) | If
-    // the test and the application share a client, this client gets no faults. Also, a fault can hit a message that the
-    // test sends later | give the test [its own client](../junit.md#parameters-and-fields)
+    // Reference exploration#calls-on-the-wrong-side: the exploration can use neither [extra JVMs](#slower-modes) nor
+    // the testkit's [Java agent](operating-systems.md#the-agent-in-the-jvm-of-the-test) | The summary mentions this
+    // setup. If the test and the application share a client, this client gets no faults. Also, a fault can hit the
+    // test's own later messages | give the test [its own client](../junit.md#parameters-and-fields)
     /** {@return the threads behind the calls; empty without the agent} */
     default Optional<CallingThreads> threads() {
         return Optional.empty();

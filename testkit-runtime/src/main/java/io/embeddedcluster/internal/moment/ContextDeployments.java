@@ -31,7 +31,7 @@ public final class ContextDeployments {
 
     // Reference faults-by-name#faults-of-a-spring-application: at a write | `second-replica`, only if you [ask for it
     // with `also`](../explore.md#choose-the-faults) | [a second copy of the application
-    // starts](spring.md#the-second-replica) on the same servers, and overtakes the write of the first copy
+    // starts](spring.md#the-second-replica) on the same servers, while the testkit delays this write of the first copy
     /** The name of the fault that runs the application twice. */
     public static final String SECOND_REPLICA = "second-replica";
 

@@ -20,10 +20,10 @@ import java.util.function.Predicate;
  */
 record CutOffClient(Predicate<EdgeRequest> isOfClient, HeldRequests held) implements RequestRule {
 
-    // Reference faults-by-name#long-faults: `outage-of-client` | one client cannot reach the servers for 90 s, while
-    // all other clients go on working. If the testkit has started the sender of the request, the fault cuts off this
-    // whole copy of your application. Otherwise it cuts off all connections with the request's session or client id,
-    // or, without either, a single connection
+    // Reference faults-by-name#long-faults: `outage-of-client` | the client whose request triggers the fault cannot
+    // reach the servers for 90 s, while all other clients go on working. If the testkit has started this copy of your
+    // application, the whole copy is cut off. Otherwise all connections with the same session or client id are cut off.
+    // If the request has neither, only its own connection is cut off
     static FaultType faultType(Moments moments, ClusterParts member) {
         return FaultType.before(
                         "outage-of-client",

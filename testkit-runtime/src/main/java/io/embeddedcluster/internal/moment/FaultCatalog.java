@@ -45,8 +45,8 @@ public final class FaultCatalog {
     private FaultCatalog() {}
 
     // Reference faults-by-name#faults-of-requests-and-servers: If your test runs on real RabbitMQ nodes, you can use
-    // the faults of this page, except `lose-leader-for-long`. You cannot use [RabbitMQ's own
-    // faults](rabbitmq.md#faults-by-name) there. On real Kafka brokers, you cannot use the fault `end-locks`, which
+    // the faults of this page, except `lose-leader-for-long`. You cannot use [the faults specific to
+    // RabbitMQ](rabbitmq.md#faults-by-name) there. On real Kafka brokers, you cannot use the fault `end-locks`, which
     // takes records away from a member of a share group.
     /** {@return the faults at the requests to one member} */
     static List<FaultType> ofRequests(Moments moments, ClusterParts member) {
@@ -91,8 +91,8 @@ public final class FaultCatalog {
     }
 
     // Reference faults-by-name#faults-of-instances: at an effect | `add-instance` | one more instance of the
-    // application starts. If the effect comes from a Kafka consumer, the consumer is held in the middle of its work
-    // until it has learned of the new group member
+    // application starts. If the effect comes from a Kafka consumer, the testkit pauses this consumer in the middle of
+    // its work, until it has learned that the new instance joins its group
     // Reference faults-by-name#faults-of-instances: at an effect | `restart-instance` | the instance shuts down
     // normally, and starts again
     // Reference faults-by-name#faults-of-instances: at an effect | `add-instances` | one more instance starts, works,

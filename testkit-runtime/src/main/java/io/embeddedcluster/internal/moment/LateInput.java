@@ -47,14 +47,15 @@ public final class LateInput {
         return NAME.contains(part);
     }
 
-    // Reference faults-by-name#late-input: when the thread of the test sends a message (the moment `INPUT`) |
-    // `late-input` | the testkit delays this send until a second fault of the same run has fired. It waits at most 15
-    // s, or 20 s with RabbitMQ or JMS. In an ordinary test, this fault loads the testkit's Java agent
+    // Reference faults-by-name#late-input: when the thread of the test sends a message (the [moment](#moments) `INPUT`)
+    // | `late-input` | the testkit delays this send until the other fault of the run has fired. It waits at most 15 s,
+    // or 20 s with RabbitMQ or JMS. In an ordinary test, `late-input` loads the testkit's [Java
+    // agent](operating-systems.md#the-agent-in-the-jvm-of-the-test) to see the sends
     // Reference faults-by-name#late-input: An exploration adds `late-input` only if the test sends at least two
-    // messages from its own thread. The exploration must also [skip idle time](exploration.md#slower-modes).
-    // Reference faults-by-name#late-input: The fault `late-input` delays the last send of your test. If this delay
-    // alone makes the test fail, the exploration stops trying `late-input`. If an outage or a restart breaks the
-    // delayed send, the exploration no longer combines `late-input` with such faults.
+    // messages from its own thread. The exploration must also run in its [default mode](exploration.md#slower-modes).
+    // Reference faults-by-name#late-input: If the delay alone makes the test fail, the exploration stops trying
+    // `late-input`. If an outage or a restart breaks the delayed send, the exploration no longer combines `late-input`
+    // with such faults.
     static FaultType faultType(Moments moments) {
         return FaultType.before(NAME, 9, "the test stood still until another fault had struck", MOMENT::equals)
                 .with(LEAVES_NO_TRACE, NEEDS_NO_RECONNECT, SUITS_START)
@@ -76,9 +77,9 @@ public final class LateInput {
         struck.filter(fault -> !sparesSender(fault.hit().orElseThrow())).ifPresent(ArmedFault::awaitEnd);
     }
 
-    // Reference faults-by-name#late-input: `late-input` holds back the test's last message until a second fault fires.
-    // If this second fault only delays or loses a request, or stalls a thread, the test sends its message at once. Any
-    // other fault could break the send, so the test then waits until the servers have recovered.
+    // Reference faults-by-name#late-input: `late-input` holds back the test's last message until the other fault fires.
+    // That fault could break the send, so the test usually also waits until the servers have recovered. The test sends
+    // at once if the fault only delays or loses a request, or stalls a thread.
     /** The message can arrive while such a fault lasts. Each other fault could break the send. */
     private static boolean sparesSender(Hit hit) {
         return hit.has(LEAVES_NO_TRACE) || hit.has(STALLS_THREAD);

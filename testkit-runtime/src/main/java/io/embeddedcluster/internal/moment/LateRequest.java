@@ -34,8 +34,8 @@ public final class LateRequest implements Moments.Listener {
     // Reference faults-by-name#faults-of-requests-and-servers: at a write | `late-request` | the request is 1.5 s late,
     // so the requests of other clients overtake it
     // Reference faults-by-name#faults-of-requests-and-servers: at a write | `lose-request-late` | the request hangs for
-    // 1.5 s, and is then lost with its connection. An exploration tries this fault only if at least two threads of the
-    // application work
+    // 1.5 s, and is then lost with its connection. An exploration tries this fault only if the application has another
+    // thread that can work meanwhile
     /** {@return the faults of a plan, which hold a write while other clients work} */
     static Stream<FaultType> all(Moments moments, SystemTraffic traffic) {
         Predicate<String> writes = api -> traffic.role(api).isWrite();

@@ -39,9 +39,9 @@ public record MomentInjector(Moments moments, ActiveFaults chain, Supplier<Runna
         return ofCall;
     }
 
-    // Reference faults-by-name#faults-by-name: If the moment of a fault never occurs, [the test
-    // fails](../../testkit-runtime/src/main/java/io/embeddedcluster/fault/Fault.java), and its message lists the
-    // moments that have occurred.
+    // Reference faults-by-name#faults-by-name: If the request or event that a fault waits for never occurs, [the test
+    // fails](../../testkit-runtime/src/main/java/io/embeddedcluster/fault/Fault.java), and lists the requests and
+    // events that have occurred.
     @Override
     public Fault inject(String fault) {
         chain.endChain();

@@ -18,9 +18,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-// Reference faults-by-name#moments: A kind of request is a moment, such as a send to the topic `orders`, or `INSERT
-// into shipments`. So is a call with which your application creates, changes, deletes or describes something through
-// Kafka's `Admin`.
+// Reference faults-by-name#moments: Each kind of request is a moment, such as a send to the topic `orders`, or `INSERT
+// into shipments`. This includes each call with which your application creates, changes, deletes or describes something
+// through Kafka's `Admin`.
 // Reference faults-by-name#moments: A delivery of a message to a client is a moment, and so is an
 // [effect](../checks.md#effects) that your application reports, such as a shipment.
 // Reference faults-by-name#moments: The start of the application is the moment `START`. Half a second in which the
@@ -196,7 +196,7 @@ public record Occurrence(
     }
 
     // Reference faults-by-name#names-of-moments: If the name of a topic, key or client changes from run to run even
-    // after these replacements, the testkit leaves it out of the moment's name. For example, the moment `PRODUCE`,
+    // after its ids are replaced, the testkit leaves it out of the moment's name. For example, the moment `PRODUCE`,
     // without a topic, stands for the writes to all topics.
     /** {@return the name of the moment with any subject} */
     public String wideName() {
@@ -218,8 +218,8 @@ public record Occurrence(
     // on each method separately. The name of the moment then ends with the method, as in `UPDATE jobs in Worker.book`.
     // This does not work for sends to Kafka, because a producer joins the records of all methods in one request.
     // Reference faults-by-name#moments: The name of a moment can end with the calling method, as in `UPDATE jobs in
-    // Worker.book`. Write only `UPDATE jobs` to select this request from all methods. This also works in
-    // [`accepted-finds.txt`](formats.md#accepted-findstxt).
+    // Worker.book`. If you inject a fault at just `UPDATE jobs`, it matches this request from any method. The short
+    // name also works in [`accepted-finds.txt`](formats.md#accepted-findstxt).
     /** {@return whether a moment with this name stands for this occurrence} */
     public boolean isOf(String moment) {
         return moment.startsWith(request.api())

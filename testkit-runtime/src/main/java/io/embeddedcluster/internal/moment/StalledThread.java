@@ -76,11 +76,13 @@ final class StalledThread {
         return aim.fault().equals(NAME) && !aim.moment().startsWith(FaultType.EFFECT);
     }
 
-    // Reference faults-by-name#a-stalled-thread: The fault can stall an effect, a JDBC statement, a command of Jedis or
-    // Lettuce, and a send to Kafka, RabbitMQ, JMS or RocketMQ. It never stalls calls of Redisson and ZooKeeper, the
-    // thread of the test, or the event loops of Netty.
+    // Reference faults-by-name#a-stalled-thread: The fault can stall a [report of work to the
+    // testkit](../checks.md#effects), a JDBC statement, a command of Jedis or Lettuce, and a send to Kafka, RabbitMQ,
+    // JMS or RocketMQ. It never stalls calls of Redisson and ZooKeeper, the thread of the test, or the event loops of
+    // Netty.
     // Reference faults-by-name#a-stalled-thread: An exploration tries the fault only if at least two threads of the
-    // application call a client or report effects. It never stalls a `COMMIT`.
+    // application use a client or [report work to the testkit](../checks.md#effects). The fault never stalls a
+    // `COMMIT`.
     /** {@return whether an occurrence counts for the fault} A write that has counted at its call must not count again at its server. */
     static boolean countsAt(Moments moments, Occurrence write) {
         return moments.callers()

@@ -25,9 +25,9 @@ record WorldOutages(Moments moments) {
     private static final int WAITING_LOOKS = 16;
     private static final int MOST_LOOKS = 400;
 
-    // Reference faults-by-name#faults-of-requests-and-servers: when the application reports an
-    // [effect](../checks.md#effects), such as a shipment | `restart-server` | the server that has delivered the last
-    // message restarts
+    // Reference faults-by-name#faults-of-requests-and-servers: when the application [reports work to the
+    // testkit](../checks.md#effects), such as a shipment | `restart-server` | the server that most recently delivered a
+    // message dies, and starts again
     /** {@return the faults at an effect, and at the start of an application} */
     Stream<FaultType> withoutRequest() {
         return Stream.of(
@@ -53,9 +53,9 @@ record WorldOutages(Moments moments) {
                 .containsAll(List.of(NodeCapability.KILL, NodeCapability.RESTART));
     }
 
-    // Reference faults-by-name#long-faults: `very-long-outage` | no server of the cluster is reachable for 330 s. The
-    // fault comes only if the application consumes messages from another system. For example, a Kafka consumer waits
-    // for its database until its `max.poll.interval.ms` runs out
+    // Reference faults-by-name#long-faults: `very-long-outage` | one system, such as a database, is unreachable for 330
+    // s. The fault comes only if the application consumes messages from another system, such as Kafka. The consumer
+    // then waits for the database until its `max.poll.interval.ms` runs out
     /** {@return an outage that also ends the patience of another system with its consumers} */
     Stream<FaultType> ofRequests(ClusterParts member, Predicate<String> requests) {
         return Stream.of(FaultType.before(
@@ -73,18 +73,19 @@ record WorldOutages(Moments moments) {
     }
 
     // Reference faults-by-name#faults-at-the-start-and-in-idle-time: An exploration tests whether your application can
-    // start while its servers are down. This moment is named `START`. The exploration tries it only if it [skips idle
-    // time](exploration.md#slower-modes), which is the default. Either the test must [start the application through the
-    // testkit](../faults.md#kill-your-application), or it must be a Spring test with an annotation of the testkit, such
-    // as `@EmbeddedCluster`.
+    // start while its servers are down. Reports name this situation `START`. The exploration must run in its [default
+    // mode](exploration.md#slower-modes) for this. Also, the test must either [start the application through the
+    // testkit](../faults.md#kill-your-application), or be a Spring test with an annotation of the testkit, such as
+    // `@EmbeddedCluster`.
     // Reference faults-by-name#faults-at-the-start-and-in-idle-time: An exploration also disturbs the first requests
     // with which a client prepares its work, such as a login or a subscription. Besides outages, it tries
     // `lose-request`, `lose-answer`, `very-late-answer`, `kill-instance-after` and Kafka's `stale-metadata` there.
     // Reference faults-by-name#faults-at-the-start-and-in-idle-time: If your application fails to start during an
     // outage, this is no bug, because production would restart the process. But it is a bug if the application seems to
     // start, and then does not work.
-    // Reference faults-by-name#faults-at-the-start-and-in-idle-time: To repeat a fault at the start in an ordinary
-    // Spring test, add `@TestPropertySource(properties = "embeddedcluster.fault-at-start=outage at START, call 1")`.
+    // Reference faults-by-name#faults-at-the-start-and-in-idle-time: An ordinary Spring test can inject a fault while
+    // the application starts. For an outage, add `@TestPropertySource(properties =
+    // "embeddedcluster.fault-at-start=outage at START, call 1")`.
     private FaultType atStart(String name, int rank, String words, Duration length) {
         return FaultType.before(
                         name,

@@ -22,7 +22,7 @@ record OperationTable(List<String> names, List<Long> numbers, List<String> detai
     // a row of their own. Clients with the same id share a row. So do all connections without a client id that go to
     // one node, such as the connections of a pool.
     // Reference reports#size-limits-of-the-pages: the colors of the timeline | Only 14 kinds of client operations have
-    // their own color.
+    // their own color. Further kinds are grey.
     static OperationTable of(List<Operation> operations) {
         Map<String, Long> indexes = new LinkedHashMap<>();
         List<Long> numbers = new ArrayList<>();

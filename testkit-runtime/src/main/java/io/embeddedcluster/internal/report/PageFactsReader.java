@@ -112,8 +112,8 @@ final class PageFactsReader {
         }
     }
 
-    // Reference reports#marks-of-the-timeline: a number in a circle | a [finding](../checks.md#histories): a problem
-    // that the recorded requests of the clients show, such as a record that was delivered twice
+    // Reference reports#marks-of-the-timeline: a number in a circle | a problem that the testkit has found in the
+    // [recorded requests](../checks.md#histories) of the clients, such as a record that was delivered twice
     // Reference reports#marks-of-the-timeline: a letter in a circle | a cause of a problem. The page marks each problem
     // with a numbered circle. If you select this circle, letters mark the events that have caused the problem
     /** Earlier findings belong to other tests of the cluster. */

@@ -16,10 +16,12 @@ record StoredPlace(String name, int count, List<String> values) {
     // without faults. It shows the tables, keys and znodes that differ. If a message was lost or doubled, the tab also
     // lists when this message was sent, fetched and committed. For other bugs, it lists the operations on the key,
     // table or queue that the fault has hit.
-    // Reference reports#size-limits-of-the-pages: the comparison of the data, in the tab "Story" | The tab shows at
-    // most three tables, keys or znodes, with 12 values of each. It shows a table, key or znode only if the failure
-    // message names it, or if its size differs from the run without faults. The page stores at most 3,000 values per
-    // run, and begins with the smallest tables. A row with a random id always appears as different.
+    // Reference reports#size-limits-of-the-pages: [the tab "Story"](#the-page-of-a-run), which compares the data with a
+    // run without faults | It shows at most three tables, keys or znodes, with 12 values of each. It selects only those
+    // that the failure message names, or whose size differs between the two runs. A row with a random id always appears
+    // as different.
+    // Reference reports#size-limits-of-the-pages: the data of tables, keys and znodes | The page stores at most 3,000
+    // values per run, and takes the smallest tables first.
     static final int MOST_VALUES_OF_A_RUN = 3_000;
 
     /** The smallest places get the room first. */

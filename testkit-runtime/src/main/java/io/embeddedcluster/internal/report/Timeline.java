@@ -44,10 +44,10 @@ public interface Timeline {
     /** {@return the findings, the most serious first} */
     List<Finding> findings();
 
-    // Reference reports#size-limits-of-the-pages: the path of a lost or doubled message, in the tab "Story" | The tab
-    // can show this path only for the first 1,000 messages of a cluster. If a Kafka batch of more than 1 KiB gets lost,
-    // the tab cannot show the path of its records. With real Kafka or Redis servers, the tab shows only the [effects
-    // that your application has reported](../checks.md#effects).
+    // Reference reports#size-limits-of-the-pages: the list of when a lost or doubled message was sent, fetched and
+    // committed | The list exists only for the first 1,000 messages of a cluster. It is missing for the records of a
+    // lost Kafka batch of more than 1 KiB. With real Kafka or Redis servers, it shows only the [work that your
+    // application has reported to the testkit](../checks.md#effects).
     /** {@return the ways of the messages through the topics and queues} */
     default List<MessageStory> stories() {
         return List.of();

@@ -59,9 +59,9 @@ public final class Rest implements Activity {
         this.progress = progress;
     }
 
-    // Reference exploration#the-hold: The testkit takes the work for finished after some seconds without a write, a
-    // delivery or a [reported effect](../checks.md#effects). Heartbeats and endless retries are not work. The
-    // application is then *at rest*.
+    // Reference exploration#the-hold: The testkit considers the work finished if, for some seconds, the application
+    // writes nothing, receives no message, and [reports no work](../checks.md#effects). Heartbeats and endless retries
+    // do not count as work.
     /** {@return the rest after which the usual clients of a world have connected again, and have repeated their work} It is 6 s, or 11 s with RabbitMQ or JMS. */
     public static Duration usual(Moments moments) {
         return SHORT.plus(moments.reconnectPause());

@@ -32,8 +32,8 @@ record Output(Path path, Optional<Path> module, String sourceSet) {
         }
     }
 
-    // Reference exploration#modules: The testkit ignores the names of the modules. It knows the output folders of
-    // Maven, Gradle, sbt, IntelliJ and Eclipse.
+    // Reference exploration#modules: The testkit ignores the names of the modules. It distinguishes main classes from
+    // test classes by the output folders of Maven, Gradle, sbt, IntelliJ and Eclipse.
     private static final List<Layout> LAYOUTS = List.of(
             // Gradle, also with another folder for its build, and with Kotlin's annotation processors
             new Layout("(.+?)(/build)?/classes/(java|kotlin|groovy|scala)(/jvm)?/(?<set>[^/]+)", "$1"),

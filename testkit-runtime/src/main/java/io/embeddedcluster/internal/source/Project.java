@@ -126,17 +126,16 @@ final class Project {
     }
 
     // Reference exploration#modules: the test sources of any module, Gradle's test fixtures, or a jar with the
-    // classifier `tests` or `test-fixtures` | the test, so it gets no faults | no
+    // classifier `tests` or `test-fixtures` | test code | no
     // Reference exploration#modules: the main sources of the test's module, or a module on which these main sources
-    // depend | the application, so it gets faults | no
+    // depend | application code | no
     // Reference exploration#modules: a module on which only the tests depend, with Maven's scope `test` or with
-    // `testImplementation` | the test, so it gets no faults | yes
+    // `testImplementation` | test code | yes
     // Reference exploration#modules: a module or source set that uses a test library, such as JUnit, AssertJ, Mockito
-    // or Testcontainers | the test, so it gets no faults | yes
+    // or Testcontainers | test code | yes
     // Reference exploration#modules: a dependency with the scope `compile`, `runtime` or `implementation`, if the
-    // test's own module contains only tests | the application, so it gets faults | no
-    // Reference exploration#modules: any other module or source set | the application, so it gets faults | yes, as a
-    // guess
+    // test's own module contains only tests | application code | no
+    // Reference exploration#modules: any other module or source set | application code | yes, as a guess
     private Role decide(Output output) {
         boolean isOwn = isInModuleOfTest(output);
         if (output.isOfTests() || (isOwn && ofTest.orElseThrow().sourceSet().equals(output.sourceSet()))) {
@@ -148,9 +147,9 @@ final class Project {
         return isOwn ? Role.APPLICATION : ofOtherModule(output);
     }
 
-    // Reference exploration#modules: A module that contains only tests often gives the scope `test` to all its
-    // dependencies, even to the application. So this scope alone does not mark a helper there. It marks a helper only
-    // if the module also depends on another module of your project with a scope such as `compile`.
+    // Reference exploration#modules: The scope `test` normally marks a dependency as a test helper. But a module that
+    // contains only tests often gives this scope even to the application. There, the scope marks a helper only if the
+    // module also depends on another module of your project with a scope such as `compile`.
     /** A module that has only tests often gives the application and its helpers the same scope. */
     private Role ofOtherModule(Output output) {
         if (scopes == null) {
@@ -171,12 +170,14 @@ final class Project {
         return scopes.isForMain(output) ? Role.APPLICATION : Role.UNKNOWN;
     }
 
-    // Reference exploration#a-module-on-the-wrong-side: it treats a part of your application as a test helper | The
-    // calls of this module get no faults, so a bug there stays hidden. If the module has your `@SpringBootApplication`,
-    // its beans still get faults | give the module the scope `compile` or `runtime`, or use `implementation` in Gradle
-    // Reference exploration#a-module-on-the-wrong-side: it treats a test helper as a part of your application | A fault
-    // can lose the input that the helper sends, and you get a wrong bug report | give the helper the scope `test`, and
-    // the application a scope such as `compile`. Or move the helper into test fixtures or a `test-jar`
+    // Reference exploration#a-module-on-the-wrong-side: it [treats a module](#modules) of your application as a test
+    // helper | The calls of this module get no faults, so a bug there stays hidden. If the module has your
+    // `@SpringBootApplication`, its beans still get faults | give the module the scope `compile` or `runtime`, or use
+    // `implementation` in Gradle
+    // Reference exploration#a-module-on-the-wrong-side: it [treats a module](#modules) of test helpers as a part of
+    // your application | A fault can lose the input that the helper sends, and you get a wrong bug report | give the
+    // helper the scope `test`, and the application a scope such as `compile`. Or move the helper into test fixtures or
+    // a `test-jar`
     /** {@return sentences that name the code whose role the testkit has concluded or guessed so far} */
     synchronized List<String> remarks() {
         return Stream.of(Role.values())

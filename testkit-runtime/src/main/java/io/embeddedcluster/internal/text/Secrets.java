@@ -40,8 +40,8 @@ public final class Secrets {
     /** Longer than each ending that {@link #NAME} knows. */
     private static final int DECIDING_CHARS = 40;
 
-    // Reference reports#secrets: the value of a server config that the testkit refuses and quotes in its error, if the
-    // name of the config has a part such as `key`, `sasl` or `auth` | `ssl.keystore.key`
+    // Reference reports#secrets: the value in the error about a server config that the testkit refuses, if the name of
+    // the config contains a word such as `key`, `sasl` or `auth` | `ssl.keystore.key`
     /** The name of a refused config can be misspelled, so a part of a word is enough. */
     private static final Pattern IN_CONFIG_NAME =
             Pattern.compile("(?i)pas[sw]|pwd|secret|jaas|sasl|key|store|token|credential|digest|auth|user_|licen[cs]e");
@@ -158,8 +158,8 @@ public final class Secrets {
                 : name + "=" + value;
     }
 
-    // Reference reports#secrets: The testkit hides secrets only in its output. When it compares two requests, it still
-    // uses their real values.
+    // Reference reports#secrets: The testkit hides secrets only in its output. Internally, it uses the real values, so
+    // two requests that differ only in a secret still count as different.
     // Reference reports#secrets: The testkit hides nothing in the values that it returns to your test, such as a record
     // that the test reads. Outside of an exploration, it also does not change what your test prints, or the messages of
     // your assertions.

@@ -63,9 +63,9 @@ public final class Shown {
         return isPlain ? text : unwanted.matcher(text).replaceAll("?");
     }
 
-    // Reference reports#names: A bug report suggests Java code that repeats the fault, and a line that [accepts the
-    // bug](../explore-results.md#accept-a-bug). You can copy both, and they work even if they contain `?` or
-    // `[hidden]`.
+    // Reference reports#names: A bug report suggests Java code that repeats the fault, and a line for [the file of
+    // accepted bugs](../explore-results.md#accept-a-bug). Both work as printed, even if the testkit has replaced a part
+    // of a name with `?` or `[hidden]`.
     /** {@return a literal of Java with exactly this text} It has escapes instead of question marks, and hides nothing. */
     public static String literal(String text) {
         return '"'

@@ -53,10 +53,10 @@ final class ProxyToxic {
         Optional<Toxic> nextToxic = toxic(next);
         double share = Math.max(0, Math.min(1, nextToxicity));
         if (applied != null && nextToxic.map(Toxic::getClass).equals(toxic.map(Toxic::getClass))) {
-            // Reference toxiproxy#toxics: a toxic with a `toxicity` below 1 hits only some connections | chooses these
-            // connections again when any toxic changes | chooses them again only when this toxic changes
-            // Reference toxiproxy#toxics: a toxic changes while it delays data | the new delay applies | the data
-            // arrives at once
+            // Reference toxiproxy#toxics: which connections a toxic with a `toxicity` below 1 hits | the server chooses
+            // again when any toxic changes | the server chooses again only when this toxic changes
+            // Reference toxiproxy#toxics: a toxic changes while it delays data | the new delay applies to the waiting
+            // data | the waiting data arrives at once
             applied.change(nextToxic.orElseThrow(), share);
         } else {
             remove();

@@ -24,7 +24,8 @@ public final class ToxiproxyServer implements AutoCloseable {
     private final ToxiproxyApi api;
     private final HttpEndpoint endpoint;
 
-    // Reference toxiproxy#toxics: random numbers | differ in each run | are the same in each run with the same seed
+    // Reference toxiproxy#toxics: the random choices of toxics | differ in each test run | repeat if the test uses the
+    // same random seed
     /** Starts a server without proxies. */
     public ToxiproxyServer(long seed) {
         this(new RandomStreams(seed), route -> route);

@@ -22,8 +22,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-// Reference faults-by-name#names-of-moments: If the testkit does not know the protocol of a service, it cannot parse
-// the requests. It then treats all bytes that the client sends before the next answer as one request.
+// Reference faults-by-name#moments: If the testkit does not know the protocol of a service, it cannot parse the
+// requests. It then treats all bytes that the client sends before the next answer as one request.
 /**
  * Shows the edge of a link one connection of any protocol. A request begins when the client sends data after the service, and its response begins with the
  * next data of the service. Its first verb of SQL or HTTP is the subject of the request.

@@ -45,17 +45,19 @@ public final class StubLink {
     // Reference http#stubs-and-clients: Stubs | WireMock, MockWebServer, MockServer, and the JDK's `HttpServer` if the
     // test's own code starts it
     // Reference http#stubs-and-clients: Clients | the JDK's `HttpClient` and `HttpURLConnection`, Apache's HttpClient,
-    // OkHttp and Reactor Netty, also below a framework
+    // OkHttp and Reactor Netty, even if a framework wraps them
     // Reference http#stubs-and-clients: Traffic | HTTP/1.1 on loopback, to a stub in the JVM of the test
-    // Reference http#stubs-and-clients: An exploration adds the proxy only if it runs your test in extra JVMs, called
-    // workers. It does so by default, with [some exceptions](exploration.md#slower-modes).
-    // Reference http#stubs-and-clients: An unsupported client or stub gets no proxy, and so no faults. The summary of
-    // the exploration names its traffic.
-    // Reference http#stubs-and-clients: [Add the proxy yourself with `world.httpLink`](../http.md#in-a-plain-test) if
-    // the stub runs in a container, the client is unsupported, or the exploration runs in the JVM of the test. With
-    // this proxy, you can also inject [the faults of the network](../faults.md#network).
-    // Reference http#stubs-and-clients: With `embeddedcluster.explore.time=real`, Reactor Netty can use its native
-    // transport, whose connections get no faults. To prevent this, pass `-Dio.netty.transport.noNative=true`.
+    // Reference http#stubs-and-clients: By default, an exploration runs your test in extra JVMs. If it [cannot use
+    // extra JVMs](exploration.md#slower-modes), it adds no proxy.
+    // Reference http#stubs-and-clients: An unsupported client or stub gets no proxy, and so no faults. The exploration
+    // lists this traffic in its [summary](../explore-results.md#read-the-summary).
+    // Reference http#stubs-and-clients: If the stub runs in a container, the client is unsupported, or the exploration
+    // [cannot use extra JVMs](exploration.md#slower-modes), you must [add the proxy yourself with
+    // `World.httpLink`](../http.md#in-a-plain-test). With this proxy, you can also inject [the faults of the
+    // network](../faults.md#network).
+    // Reference http#stubs-and-clients: With `embeddedcluster.explore.time=real`, Reactor Netty may use its native
+    // transport, whose connections get no faults. To get faults, disable this transport with
+    // `-Dio.netty.transport.noNative=true`.
     /** {@return a link to which the agent leads the connections of an unchanged test} None of its faults draws a random number. */
     public static StubLink automatic(String name, InetSocketAddress address, HttpStub.TestCalls ofTest) {
         return new StubLink(name, address, 1, new HttpStub(ofTest), true);
@@ -71,7 +73,7 @@ public final class StubLink {
         return stub;
     }
 
-    // Reference http#calls-without-faults: No fault hits the calls to the web server of the application, to Docker, or
+    // Reference http#calls-without-faults: No fault hits HTTP calls to your application's own web server, to Docker, or
     // to the testkit's own servers.
     // Reference http#calls-without-faults: The calls that the application makes before the test method get no faults.
     // Reference http#calls-without-faults: An exploration can [kill or pause your

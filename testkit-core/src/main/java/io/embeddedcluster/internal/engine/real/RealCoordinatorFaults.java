@@ -28,9 +28,11 @@ import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.Node;
 
-// Reference kafka#what-real-brokers-cannot-do: The testkit cannot make a real coordinator time out early. So to expel a
-// group member, it sends a `LeaveGroup` or a last heartbeat in the member's name. To end a transaction, it sends an
-// `InitProducerId`. For [the fault `addMember()`](../kafka.md#faults), it starts a real consumer.
+// Reference kafka#what-real-brokers-cannot-do: The testkit cannot force a timeout in a real coordinator, so it sends
+// requests instead. It removes a group member with a `LeaveGroup` or a leaving heartbeat in the member's name. It ends
+// a transaction with an `InitProducerId`.
+// Reference kafka#what-real-brokers-cannot-do: To [add a member to a group](../kafka.md#faults), the testkit must start
+// a real consumer.
 /**
  * Disturbs the groups and transactions of real brokers. A real coordinator cannot let a timeout pass early. So this class sends the requests that
  * cause the same transitions.

@@ -42,8 +42,8 @@ final class RealKafkaEngine extends AdminEngine {
     // faults of disks and clocks, stale metadata, and [deliberate broker bugs](kafka-catalogue.md#planted-bugs). They
     // also lack upgrades, added nodes, client certificates, OAuth and `extraListeners`.
     // Reference kafka#what-real-brokers-cannot-do: The event log that `cluster.journal()` returns has only the actions
-    // and faults of the test, and no events inside the brokers. There is no [history](../checks.md#histories) of
-    // requests.
+    // and faults of the test, and no events inside the brokers. The testkit cannot [record the clients'
+    // requests](../checks.md#histories).
     // Reference kafka#what-real-brokers-cannot-do: Real brokers do not report the record locks of a share group. So the
     // testkit's [methods for share groups](../kafka.md#share-groups) `locks()`, `lockOf`, `hasStartOffsets()` and
     // `endLocks()` throw an exception. The lag of a share group is unknown until the first acknowledgement.
@@ -113,7 +113,8 @@ final class RealKafkaEngine extends AdminEngine {
 
     // Reference kafka#the-engine-kafka: The quorum consists of real KRaft controllers, and `cluster.quorumLeader()`
     // returns the active controller. `cluster.controller()` throws an exception, because it must return a broker, and
-    // no broker is a controller here. Kafka 3.9 can use your own ZooKeeper servers (`quorumConnectString`) instead.
+    // no broker is a controller here. With Kafka 3.9, you can replace KRaft by your own ZooKeeper servers: set
+    // `quorumConnectString`.
     /** The quorum is not part of this cluster, but clients can connect to it. */
     private static Set<Capability> capabilitiesOnZooKeeper() {
         return capabilitiesOnThisMachine().stream()
@@ -122,8 +123,8 @@ final class RealKafkaEngine extends AdminEngine {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    // Reference kafka#the-engine-kafka: A start takes many seconds. `start()` of a node returns while the server is
-    // still booting. If you call `await()` meanwhile, its timeout is two minutes longer.
+    // Reference kafka#the-engine-kafka: A server needs many seconds to boot, and its method `start()` returns earlier.
+    // While a server boots, `cluster.await()` extends its timeout by two minutes.
     /**
      * Starts a cluster.
      *

@@ -42,9 +42,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-// Reference kafka#what-real-brokers-cannot-do: If a [check of your application's work](../checks.md#effects) fails, it
-// names the record, but not the cause. If the brokers have lost or deleted a record, the check cannot pass, unless it
-// checks only the order.
+// Reference kafka#what-real-brokers-cannot-do: The testkit can [check that your application has processed each
+// record](../checks.md#effects). On real brokers, a failed check names the record, but not the cause. The check also
+// fails whenever the brokers have lost or deleted a record. A check of the order alone can still pass.
 /**
  * Compares effects with the records in the files of real brokers. There is no history, so a finding names the record but no reason.
  *

@@ -33,8 +33,9 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 // Reference kafka#what-real-brokers-cannot-do: `cluster.check()` looks for each acknowledged record in the log files of
-// the brokers. The files do not show which election was unclean. So if a topic allows unclean elections, the check
-// accepts losses at any election. In a compacted topic, it checks only the records of the active segment.
+// the brokers. An unclean leader election may lose records, but the files do not show which election was unclean. So if
+// a topic allows unclean elections, the check tolerates a loss at any election. In a compacted topic, it checks only
+// the records of the active segment.
 /**
  * Compares what real brokers have acknowledged with their files. The files also show which records a broker has deleted or compacted.
  * Nothing shows which election was unclean. So a topic that allows unclean elections may lose records in each new leader epoch.

@@ -70,11 +70,11 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
     // group, as if the consumer had timed out
     // Reference kafka#faults-by-name: the end of a transaction, or an offset commit in a transaction |
     // `time-out-transaction` | the coordinator aborts the transaction, as if it had timed out
-    // Reference kafka#faults-by-name: `FETCH`, or an effect that the application reports | `add-member`,
-    // `expel-members` | the consumer group rebalances while your consumer works on records. With `add-member`, another
-    // member joins the group for a while. With `expel-members`, the coordinator removes all members from the group. The
-    // testkit delays the fetch or the effect by up to 6 s, until your consumer has learned of the change from a
-    // heartbeat
+    // Reference kafka#faults-by-name: `FETCH`, or when your application [reports work](../checks.md#effects) to the
+    // testkit | `add-member`, `expel-members` | the consumer group rebalances while your consumer works on records.
+    // With `add-member`, another member joins the group for a while. With `expel-members`, the coordinator removes all
+    // members from the group. The testkit delays the fetch or the report by up to 6 s, until your consumer has learned
+    // of the change from a heartbeat
     private Stream<FaultType> ofCoordinators() {
         return Stream.of(
                 FaultType.before("expel-member", 2, "the coordinator expelled the member", COMMITS)
@@ -133,11 +133,11 @@ record CoordinatorFaultTypes(KafkaEngine engine, ActiveFaults active) {
                 id -> sender.isEmpty() ? group(id).tryToExpelAll() : group(id).tryToExpel(sender));
     }
 
-    // Reference kafka#faults-by-name: a write to another system, or an HTTP call | `expel-members` | the coordinator
-    // removes all members from the group while your Kafka consumer makes this request. The testkit delays the request
-    // until the other members have joined again, have taken over the partitions, and have worked for 250 ms. So your
-    // consumer's write arrives after the writes of the member that now owns its partition. The group needs at least two
-    // members
+    // Reference kafka#faults-by-name: your consumer's HTTP call, or its write to another system such as a database |
+    // `expel-members` | the coordinator removes all members from the consumer group. The testkit delays your consumer's
+    // request until the other members have joined again, have taken over the partitions, and have worked for 250 ms. So
+    // your consumer's write arrives after the writes of the member that now owns its partition. The group needs at
+    // least two members
     /** The consumer that waits for another system cannot join again, so the other members take its partitions. */
     private void replaceCaller(FaultContext context) {
         List<GroupState> groups = engine.groups().groups().stream()

@@ -41,9 +41,8 @@ record MetadataFaultTypes(KafkaNodes nodes, Faults faults) {
         return nodes.brokers().size() > 1 ? List.of(ofNewTopic, ofOldLeader) : List.of(ofNewTopic);
     }
 
-    // Reference kafka#faults-by-name: `CREATE_TOPICS` | `stale-metadata` | the topic is created, but for 0.5 s the
-    // brokers answer that it does not exist. Only the client that has created the topic gets this answer. Clients with
-    // another client id see the topic
+    // Reference kafka#faults-by-name: `CREATE_TOPICS` | `stale-metadata` | a client creates a topic, but for 0.5 s the
+    // brokers answer this client that the topic does not exist. Clients with another client id see the topic
     /** Only the creator meets the lag. The test's own {@code Admin} must find the topic, or the test would blame a correct application. */
     private void hideNewTopic(FaultContext context) {
         Fault lag = ((KafkaNodeFaults) faults.onEveryBroker())

@@ -22,9 +22,10 @@ record RecordFaultTypes(KafkaEngine engine) {
     private static final Duration UNTIL_RESET = Duration.ofSeconds(1);
 
     // Reference kafka#faults-by-name: `FETCH` | `lose-data`, only if you [ask for it with
-    // `also`](../explore.md#choose-the-faults) | the answer is lost. In each fetched topic, retention then deletes all
-    // records up to and including the first record that your consumer has not read. Even a correct consumer misses this
-    // record. So the testkit reports a bug only if the consumer never recovers from `OFFSET_OUT_OF_RANGE`
+    // `also`](../explore.md#choose-the-faults) | the response to the fetch is lost. In each fetched topic, the broker
+    // then imitates retention: it deletes all records up to and including the first record that your consumer has not
+    // read. Even a correct consumer misses this record. So the testkit reports a bug only if the consumer never
+    // recovers from `OFFSET_OUT_OF_RANGE`
     List<FaultType> all() {
         return List.of(
                 FaultType.after(
@@ -57,10 +58,10 @@ record RecordFaultTypes(KafkaEngine engine) {
         context.reportTarget(engine.recordFaults().filter(change).isPresent());
     }
 
-    // Reference kafka#faults-by-name: a `PRODUCE` of the test, to a topic that the application reads |
-    // `unreadable-record`, only if you [ask for it with `also`](../explore.md#choose-the-faults) | the testkit first
-    // writes a record that no deserializer can read into the same partition. It reports a bug only if this record harms
-    // the good records: the consumer never commits them, or their work is missing
+    // Reference kafka#faults-by-name: a `PRODUCE` that the test sends to an input topic of the application |
+    // `unreadable-record`, only if you [ask for it with `also`](../explore.md#choose-the-faults) | the testkit inserts
+    // a poison pill before the test's records: a record that no deserializer can read. It reports a bug only if the
+    // consumer then never commits the good records, or omits their work
     /** A consumer can spend all its retries on each such record, so each topic of the request gets only one. */
     private boolean appendUnreadable(FaultContext context, RecordFaults records) {
         return context.request().named("topic").stream()

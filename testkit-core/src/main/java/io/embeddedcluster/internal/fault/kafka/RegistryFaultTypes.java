@@ -24,12 +24,12 @@ import java.util.List;
 /** The faults at the requests to a schema registry. Its outages replace the common outages, and spare the brokers, so a consumer still gets its records. */
 record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
 
-    // Reference schema-registry#retries-of-the-clients: up to 7.5.7, 7.6.4, 7.7.2 and 7.8.1 | nothing. One failed
-    // request fails the record
+    // Reference schema-registry#retries-of-the-clients: up to 7.5.7, 7.6.4, 7.7.2 and 7.8.1 | none. If one request
+    // fails, the record cannot be serialized or deserialized
     // Reference schema-registry#retries-of-the-clients: 7.5.8, 7.6.5, 7.7.3, 7.8.2, 7.9.0 and 7.9.1 | the statuses 408,
     // 429, 500, 502, 503 and 504
-    // Reference schema-registry#retries-of-the-clients: all later releases | the statuses 408, 429, 500, 502, 503 and
-    // 504, and each I/O error
+    // Reference schema-registry#retries-of-the-clients: releases after 7.5.8, 7.6.5, 7.7.3, 7.8.2 or 7.9.1 | the
+    // statuses 408, 429, 500, 502, 503 and 504, and each I/O error
     // Reference schema-registry#retries-of-the-clients: If a release of the client retries, it does so three times by
     // default, within 7 s in all.
     /** Confluent's clients repeat a failed request for up to seven seconds. */
@@ -37,9 +37,9 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
 
     private static final Duration SHORT = Duration.ofMillis(500);
 
-    // Reference schema-registry#explorations: Some outages hit the registry and the brokers together: each
-    // `very-long-outage`, each outage that begins at a request to a broker, and each outage that begins while the
-    // application is idle (the moment `IDLE_TIME`).
+    // Reference schema-registry#explorations: An outage that begins at a request to the registry normally spares the
+    // brokers. These outages hit both: the fault `very-long-outage`, and each outage that begins at a request to a
+    // broker or while the application is idle.
     // Reference schema-registry#explorations: A Spring context that has already run a test may have cached its schemas,
     // so that it no longer asks the registry. The exploration then starts a new context for each fault that it tries.
     List<FaultType> all() {
@@ -56,9 +56,9 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
 
     // Reference schema-registry#faults-by-name: `short-outage`, `outage`, `long-outage` | the registry refuses its
     // clients for 0.5 s, 10 s or 150 s. The brokers keep working
-    // Reference schema-registry#explorations: Your code may never notice the fault `outage`, which lasts 10 s. If a
-    // record in the middle of a batch needs a new schema, Kafka's consumer hides the first two errors of the
-    // deserializer. If the registry's client also retries, the outage can end before the third error. Only
+    // Reference schema-registry#explorations: The fault `outage` blocks the registry for only 10 s, which your code may
+    // never notice. If the deserializer cannot get a schema in the middle of a batch, Kafka's consumer throws only at
+    // the third failure. If the registry's client also retries, the outage can end before this failure. Only
     // `long-outage` (150 s) then shows how your code handles the error.
     private FaultType outage(String name, int rank, String words, Duration length) {
         return FaultType.before(name, rank, "{node} was out of reach for " + words, RegistryRequests::isOfRegistry)
@@ -102,15 +102,15 @@ record RegistryFaultTypes(KafkaEngine engine, Clients clients) {
     }
 
     // Reference schema-registry#faults-by-name: `lose-data`, at `GET SCHEMA` | all schemas are deleted permanently, so
-    // their ids get 40403. Later schemas get new ids
+    // a request for an old id gets the error code 40403. Later schemas get new ids
     // Reference schema-registry#explorations: The fault `lose-data` deletes all schemas, so even a correct application
     // can fail its test. The exploration therefore reports a bug only if the application keeps asking for a deleted
     // schema, and writes and commits nothing meanwhile. A stuck consumer with `enable.auto.commit=true` keeps
     // committing, so the exploration misses this bug.
     // Reference schema-registry#explorations: After the fault `lose-data` has deleted all schemas, the exploration can
-    // miss a stuck consumer that asks for its schema again without any pause. Such a consumer keeps the exploration
-    // from [skipping idle time](exploration.md#slower-modes), so the run can end before it has shown that the consumer
-    // is stuck.
+    // miss a stuck consumer that asks for its schema again without any pause. The exploration [moves the clock
+    // forward](exploration.md#slower-modes) only while the application is idle, and this consumer never is. So the run
+    // can end too early to show that the consumer is stuck.
     private FaultType loss() {
         return FaultType.before(
                         "lose-data",

@@ -45,11 +45,12 @@ record SessionFaultTypes(Ensemble ensemble, boolean hasBrokers) {
                         .with(FaultType.Trait.NEEDS_NO_REQUEST)
                         .decides(new Verdict.Drop())
                         .does(context -> expire(ensemble, context.request().session()))));
-        // Reference zookeeper#faults-by-name: a write to another system, an HTTP call, or an effect that the
-        // application reports | `expire-sessions` | all ZooKeeper sessions with ephemeral znodes expire, so your
-        // application loses its lock or its leadership in the middle of its work. The testkit holds the request or
-        // effect back for up to 3 s, so that the clients can learn of the expiry. It then waits until another client
-        // has taken over and done some work. The fault exists only in a cluster without brokers
+        // Reference zookeeper#faults-by-name: your application's HTTP call, its write to another system, or its [report
+        // of work](../checks.md#effects) to the testkit | `expire-sessions` | all ZooKeeper sessions with ephemeral
+        // znodes expire, so your application loses its lock or its leadership in the middle of its work. The testkit
+        // delays the request or report for up to 3 s, so that the clients can learn of the expiry. The delay then
+        // continues until another client has taken over and done some work. The fault exists only in a cluster without
+        // Kafka brokers
         if (!hasBrokers) {
             all.add(FaultType.before("expire-sessions", 3, "the sessions with ephemeral znodes expired", any -> true)
                     .with(FaultType.Trait.AT_OTHER_SYSTEMS)

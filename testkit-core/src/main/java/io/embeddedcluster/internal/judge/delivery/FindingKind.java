@@ -4,7 +4,10 @@ import java.util.Locale;
 
 /** The kinds of findings, the most serious first. The reference copies the comment of each. */
 public enum FindingKind {
-    /** The testkit lacks a part of the recorded requests or of a log, so the check cannot give a result. */
+    /**
+     * Some recorded requests or a part of a partition's log are not available to the testkit, so the check cannot give
+     * a result.
+     */
     INCOMPLETE_HISTORY,
     /** The application has done the work for a record more than once, for example shipped an order twice. */
     DOUBLED_EFFECT,
@@ -34,8 +37,8 @@ public enum FindingKind {
      */
     REORDERED_WRITE,
     /**
-     * The producer learned that its transaction was committed, but the log has it as aborted, or the reverse. Kafka allows this after
-     * an unclean leader election.
+     * The producer and the log disagree about a transaction: one has it as committed, and the other as aborted. Kafka
+     * allows this after an unclean leader election.
      */
     TORN_TRANSACTION,
     /** A consumer has received a batch that is not in the log. Kafka allows this after an unclean leader election. */
@@ -46,8 +49,8 @@ public enum FindingKind {
      */
     REDELIVERED_MESSAGE,
     /**
-     * A share group has given up a record, because no member has accepted or rejected it in any delivery. Kafka allows this, so the
-     * check still passes.
+     * A share group has stopped delivering a record, because no member has accepted or rejected the record in any
+     * delivery. Kafka allows this, so the check still passes.
      */
     ARCHIVED_RECORD,
     /**
@@ -57,17 +60,20 @@ public enum FindingKind {
      */
     ABANDONED_WRITE,
     /**
-     * A consumer has missed some records. Kafka allows this if the consumer itself has asked for a later offset, and in a share group.
+     * A consumer has missed some records. Kafka allows this if the consumer itself has asked for a later offset, or if
+     * it belongs to a share group.
      */
     SKIPPED_RECORDS,
     /**
-     * A client has asked for the committed offset of a group, and got an older offset than the last commit. Kafka allows this if a
-     * former coordinator has answered, and after an unclean leader election.
+     * A client has asked for the committed offset of a group, and got an older offset than the last commit. Kafka
+     * allows this if the answer came from a broker that is no longer the group's coordinator. It also allows this after
+     * an unclean leader election.
      */
     LOST_COMMIT,
     /**
-     * A client has asked for the committed offset of a group, and got an offset from an aborted transaction. So it skips records whose
-     * output does not exist. Kafka allows this after an unclean leader election.
+     * A client has asked for the committed offset of a group, and got an offset from an aborted transaction. So the
+     * client skips input records although their results were never committed. Kafka allows this after an unclean leader
+     * election.
      */
     ABORTED_COMMIT,
     /**
@@ -86,30 +92,34 @@ public enum FindingKind {
      */
     ABORTED_READ,
     /**
-     * A consumer has received records that its group had received before, because their partition or their lock has moved to another
-     * consumer. For example, a consumer loses its partitions if its work takes longer than {@code max.poll.interval.ms}. Kafka allows
-     * this, so the check still passes.
+     * A consumer has received records that its group had received before, because their partition, or their lock in a
+     * share group, has moved to another consumer. For example, a consumer loses its partitions if its work takes longer
+     * than {@code max.poll.interval.ms}. Kafka allows this, so the check still passes.
      */
     REDELIVERED_RECORDS,
     /**
      * A client has committed a lower offset than its group had committed before. Kafka allows this, so the check still passes.
      */
     COMMIT_WENT_BACK,
-    /** Two producers have written the same key and value. Kafka allows this, so the check still passes. */
+    /**
+     * Two producers have each written a record with the same key and value to one partition, so the record may be a
+     * duplicate. Kafka allows this, so the check still passes.
+     */
     REPEATED_RECORD,
     /**
-     * A consumer has committed all records that it had fetched, and then left its group. If it had not processed them yet, their work
-     * is lost. Correct consumers also commit and leave, so only the report of a failed test shows this finding.
+     * A consumer has committed all records that it had fetched, and then left its group. If it had not processed them
+     * yet, their work is lost. Correct consumers also commit and leave, so the check still passes. The finding appears
+     * only in the report of a test that has failed.
      */
     LEFT_AFTER_COMMIT,
     /**
-     * A member of a share group has rejected records. Correct members do this too, so only the report of a failed test shows this
-     * finding.
+     * A member of a share group has rejected records. Correct members do this too, so the check still passes. The
+     * finding appears only in the report of a test that has failed.
      */
     REJECTED_RECORDS,
     /**
-     * One member has left a group and another member has joined, so the remaining members went through two rebalances. Kafka allows
-     * this, so the check still passes.
+     * The members of a group went through two rebalances in a row, because one member left and a new member then
+     * joined, as in a restart. Kafka allows this, so the check still passes.
      */
     REPEATED_REBALANCE;
 

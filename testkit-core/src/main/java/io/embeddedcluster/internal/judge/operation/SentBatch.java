@@ -18,9 +18,9 @@ import java.util.zip.CRC32C;
 public record SentBatch(ProducerEpoch producer, int baseSequence, int recordCount, long fingerprint, ByteBuffer bytes) {
 
     /**
-     * The size of a produced Kafka batch that a history copies. Copies of larger batches would slow the producer down. If the brokers
-     * lose a larger batch, the testkit does not know its records. A check that your application has processed each record then gives
-     * no result.
+     * The size up to which the testkit copies a produced Kafka batch when it records the requests of clients. Larger
+     * copies would slow the producer down. So if the brokers lose a larger batch, the testkit does not know its
+     * records, and cannot check whether your application has processed each record.
      */
     @Limit("Checks")
     private static final int MAX_KEPT_BYTES = 1_024;

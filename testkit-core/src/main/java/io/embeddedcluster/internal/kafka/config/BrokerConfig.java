@@ -50,9 +50,8 @@ public final class BrokerConfig implements ConfigReader {
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
     // Reference kafka#time: a silent broker loses its session | after 9 s (KRaft) or 18 s (ZooKeeper) | after some
-    // hundred milliseconds. The time does not run while the whole JVM is paused, as at a breakpoint. With your own
-    // ZooKeeper servers, the session lasts 6 s, and this time also runs at a breakpoint |
-    // `zookeeper.session.timeout.ms`, `broker.session.timeout.ms`
+    // hundred milliseconds, not counting pauses of the whole JVM, as at a breakpoint. If you use your own ZooKeeper
+    // servers: after 6 s, including such pauses | `zookeeper.session.timeout.ms`, `broker.session.timeout.ms`
     /** The session timeout of a broker, in milliseconds. After this time without a sign of life, the ensemble declares the broker dead. */
     public static final String ZOOKEEPER_SESSION_TIMEOUT = "zookeeper.session.timeout.ms";
 

@@ -61,8 +61,8 @@ public record GroupConfig(SortedMap<String, String> own, BrokerConfig broker) im
     }
 
     // Reference kafka#configs: Some of our defaults for groups are below Kafka's minimum, such as the heartbeat
-    // interval of 100 ms. You can also set the config of a single group as low as our default, even though a minimum
-    // such as `group.consumer.min.heartbeat.interval.ms` is higher.
+    // interval of 100 ms. Our brokers also accept such a low value as the config of a single group, despite a minimum
+    // such as `group.consumer.min.heartbeat.interval.ms`.
     private void checkBounds(String name) {
         String least = "group." + name.replaceFirst("\\.", ".min.");
         if (BrokerConfig.definition(least).isPresent()) {

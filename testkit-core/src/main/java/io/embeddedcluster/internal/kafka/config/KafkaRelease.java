@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 // Reference kafka#what-older-releases-do-not-change: Broker configs, error messages and the group coordinator are those
-// of 4.4. A leader epoch does not rise when the ISR shrinks.
+// of 4.4. A leader epoch does not rise when the ISR shrinks, although it did in Kafka before 3.6.
 /**
  * A release of Kafka, as clients see it: the APIs that its brokers offer, the highest version of each API, the features, and the
  * rules that have changed since.
@@ -208,8 +208,7 @@ public final class KafkaRelease {
     }
 
     // Reference kafka#what-older-releases-do-not-change: With `kafkaVersion` 4.2 or 4.3, streams groups accept static
-    // members, which Kafka does only from 4.4 on. As in Kafka 4.2 and 4.3, a member must give up a task before the task
-    // changes its role, as from standby to active.
+    // members, which Kafka does only from 4.4 on.
     /** {@return whether a standby task of a streams group becomes active, or the reverse, without being revoked first} */
     public boolean changesTaskRolesInPlace() {
         return isSince("4.4");
@@ -245,22 +244,24 @@ public final class KafkaRelease {
         return isSince("4.2") ? 1 : 0;
     }
 
-    // Reference kafka#older-releases-of-kafka: each release | The brokers offer only the APIs, features, topic configs
-    // and configs of share and streams groups that the chosen release has. Up to 3.9, the APIs are those of a broker
-    // with ZooKeeper
-    // Reference kafka#older-releases-of-kafka: 4.3 | an ACL with a range of addresses matches no client
-    // Reference kafka#older-releases-of-kafka: 4.3 | if you add a partition to a topic, a share group starts it at
-    // `share.auto.offset.reset` instead of offset 0. So by default, the group skips the records that reached this
-    // partition before its first fetch
-    // Reference kafka#older-releases-of-kafka: 4.0 | there are no eligible leader replicas; `segment.bytes` can be as
-    // low as 14
-    // Reference kafka#older-releases-of-kafka: 3.9 | a new partition gets no replica on a stopped broker, and the
-    // timestamp of a record may lie in the future
-    // Reference kafka#older-releases-of-kafka: 3.9 | SCRAM accepts a repeated nonce, and transactions use the old
-    // protocol (`transaction.version` 0)
-    // Reference kafka#older-releases-of-kafka: 3.6 | `acks=all` fails if `min.insync.replicas` exceeds the number of
-    // replicas. Consumers see new records even while the ISR is smaller than `min.insync.replicas`
-    // Reference kafka#older-releases-of-kafka: 3.5 | a leader accepts transactional records without asking the
+    // Reference kafka#older-releases-of-kafka: any older release | The brokers offer only the APIs, features, topic
+    // configs and configs of share and streams groups that the chosen release has. Up to 3.9, the APIs are those of a
+    // broker with ZooKeeper
+    // Reference kafka#older-releases-of-kafka: 4.3 or older | an ACL with a range of IP addresses matches no client
+    // Reference kafka#older-releases-of-kafka: 4.2 or 4.3 | a member of a streams group must give up a task before the
+    // task changes its role, as from standby to active
+    // Reference kafka#older-releases-of-kafka: 4.3 or older | if you add a partition to a topic, a share group starts
+    // reading it at `share.auto.offset.reset` instead of offset 0. So by default, the group skips the records that
+    // reached this partition before its first fetch
+    // Reference kafka#older-releases-of-kafka: 4.0 or older | there are no eligible leader replicas; `segment.bytes`
+    // can be as low as 14
+    // Reference kafka#older-releases-of-kafka: 3.9 or older | a new partition gets no replica on a stopped broker. By
+    // default, a record's timestamp may lie any time in the future
+    // Reference kafka#older-releases-of-kafka: 3.9 or older | a SCRAM client may repeat its own nonce. Transactions use
+    // the old protocol (`transaction.version` 0)
+    // Reference kafka#older-releases-of-kafka: 3.6 or older | `acks=all` fails if `min.insync.replicas` exceeds the
+    // number of replicas. Consumers see new records even while the ISR is smaller than `min.insync.replicas`
+    // Reference kafka#older-releases-of-kafka: 3.5 or older | a leader accepts transactional records without asking the
     // coordinator whether the partition was added to the transaction
     boolean isSince(String release) {
         return name.compareTo(release) >= 0;

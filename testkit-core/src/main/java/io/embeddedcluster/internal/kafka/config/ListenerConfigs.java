@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 // Reference kafka#configs: Our broker has at most one listener for each security protocol, and the listener has the
-// name of its protocol. All listeners have the same fixed configs.
+// name of its protocol. You cannot change the configs of a listener.
 /** The configs that show the listeners of a broker. The cluster chooses their values, so a test can only read them. */
 public final class ListenerConfigs {
 

@@ -28,8 +28,9 @@ import java.util.function.LongConsumer;
 final class LogCleaner {
 
     /**
-     * The size of the log segments that one round of compaction reads. The limit is a quarter of the heap if that is less. A single
-     * segment above the limit is never compacted, and the cluster's journal of events gets the entry {@code log-not-cleaned}.
+     * The size of the log segments that one round of compaction reads. The limit is a quarter of the heap if that is
+     * less. A single segment above the limit is never compacted, and the event log {@code cluster.journal()} gets the
+     * entry {@code log-not-cleaned}.
      */
     @Limit("Kafka")
     private static final int MOST_DIRTY_BYTES = 1 << 30;

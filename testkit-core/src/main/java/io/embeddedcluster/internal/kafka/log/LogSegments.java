@@ -143,7 +143,8 @@ final class LogSegments {
     }
 
     // Reference kafka#logs-and-memory: Without `flush.messages`, a broker syncs a log to its disk only at the end of a
-    // segment and at a shutdown. So `powerLoss()` loses all records since then, which is the worst case in production.
+    // segment and at a shutdown. So `broker.powerLoss()` loses all records since the last sync. In production, this
+    // would be the worst case.
     private void roll() {
         LogSegment full = active();
         full.sync(files.onSynced());

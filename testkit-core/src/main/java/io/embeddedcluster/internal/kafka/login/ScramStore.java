@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-// Reference kafka#security-and-quotas: Each user can log in with both PLAIN and SCRAM, with the same password. A SCRAM
-// credential that you change through `Admin` applies only to its mechanism.
+// Reference kafka#security-and-quotas: Each user can log in with both PLAIN and SCRAM, with the same password. If you
+// change a SCRAM credential through `Admin`, the other mechanisms keep the old password.
 /**
  * The SCRAM credentials as one broker knows them. Each of the test's {@link Users} has a credential for each mechanism. The changes of
  * administrators are in one znode.

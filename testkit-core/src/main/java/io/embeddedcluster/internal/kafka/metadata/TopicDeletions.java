@@ -16,7 +16,7 @@ import java.util.Set;
 public record TopicDeletions(int version, List<Uuid> recent) {
 
     // Reference kafka#metadata: If a broker was down while a topic was deleted, it deletes the topic's logs when it
-    // starts. It does so only if the topic is among the last 200 deleted topics.
+    // starts. If it has missed more than 200 deletions, it keeps the logs of the older ones.
     /**
      * How many deletions are stored. If a broker misses more deletions than this while it is down, it keeps logs that are no longer needed.
      */

@@ -2,8 +2,8 @@ package io.embeddedcluster.internal.kafka.model;
 
 import org.jspecify.annotations.Nullable;
 
-// Reference kafka#answers: The texts of our error messages differ from Kafka's texts, or are missing. Only the errors
-// of single records have Kafka's texts.
+// Reference kafka#answers: The texts of our error messages differ from Kafka's texts, or are missing. We use Kafka's
+// texts only when a broker rejects individual records of a batch.
 /**
  * The result of an operation without a value, as Kafka's responses contain it.
  *

@@ -4,8 +4,8 @@ import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.function.Supplier;
 
-// Reference kafka#reassignments: When a throttled move begins, the leader can send 11 seconds' worth of its throttled
-// rate in one burst. So `follower.replication.throttled.rate` controls the speed more exactly than the leader's rate.
+// Reference kafka#reassignments: To control the speed, prefer `follower.replication.throttled.rate`. The leader's
+// throttle is less exact: when the move begins, the leader can send the bytes of 11 seconds in one burst.
 /**
  * The bytes that one broker has recently sent, or fetched, for all its throttled replicas together. The bytes of replicas in sync count too, but
  * the callers hold back only replicas that are not in sync.

@@ -54,7 +54,8 @@ public final class RequestMeter {
         charge(account(QuotaType.PRODUCER_BYTE_RATE), bytes);
     }
 
-    // Reference kafka#quotas: A consumer never gets a batch that is larger than its quota allows in one burst.
+    // Reference kafka#quotas: If a batch has more bytes than a consumer's quota allows in one burst, the consumer never
+    // gets this batch.
     /** {@return the limit for the records in a Fetch response; a larger response would always be throttled} */
     public int maxFetchBytes() {
         QuotaAccount account = account(QuotaType.CONSUMER_BYTE_RATE);

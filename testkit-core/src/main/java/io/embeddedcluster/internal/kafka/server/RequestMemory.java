@@ -16,8 +16,8 @@ import java.util.List;
 public final class RequestMemory {
 
     private final LinkedHashSet<Share> waiting = new LinkedHashSet<>();
-    // Reference kafka#logs-and-memory: To protect the heap, our broker reads at most 100 MiB of requests above 1 MiB at
-    // the same time. Further requests of this size wait.
+    // Reference kafka#logs-and-memory: To protect the heap, our broker limits requests that are larger than 1 MiB: it
+    // reads at most 100 MiB of them at once. Further large requests wait.
     private long freeBytes = KafkaFrameDecoder.DEFAULT_MAX_FRAME_BYTES;
 
     /**

@@ -104,9 +104,9 @@ public enum ApiKey {
     SYNC_GROUP(SyncGroupRequest.TYPE),
     /** Returns the state and the members of groups. */
     DESCRIBE_GROUPS(DescribeGroupsRequest.TYPE),
-    /** Keeps a member of a KIP-848 group alive, and returns its assignment. */
+    /** Keeps a member of a group with {@code group.protocol=consumer} (KIP-848) alive, and returns its assignment. */
     CONSUMER_GROUP_HEARTBEAT(ConsumerGroupHeartbeatRequest.TYPE),
-    /** Returns the state and the members of KIP-848 groups. */
+    /** Returns the state and the members of groups with {@code group.protocol=consumer} (KIP-848). */
     CONSUMER_GROUP_DESCRIBE(ConsumerGroupDescribeRequest.TYPE),
     /** Returns the groups that a broker coordinates. */
     LIST_GROUPS(ListGroupsRequest.TYPE),
@@ -202,15 +202,15 @@ public enum ApiKey {
     SHARE_FETCH(ShareFetchRequest.TYPE),
     /** Acknowledges records that a member of a share group has acquired. */
     SHARE_ACKNOWLEDGE(ShareAcknowledgeRequest.TYPE),
-    /** Creates or resets the state of share-partitions. */
+    /** Creates or resets the state that a share group has for its partitions. */
     INITIALIZE_SHARE_GROUP_STATE(InitializeShareGroupStateRequest.TYPE),
-    /** Returns the state of share-partitions. */
+    /** Returns the state that a share group has for its partitions. */
     READ_SHARE_GROUP_STATE(ReadShareGroupStateRequest.TYPE),
-    /** Changes the state of share-partitions. */
+    /** Changes the state that a share group has for its partitions. */
     WRITE_SHARE_GROUP_STATE(WriteShareGroupStateRequest.TYPE),
-    /** Deletes the state of share-partitions. */
+    /** Deletes the state that a share group has for its partitions. */
     DELETE_SHARE_GROUP_STATE(DeleteShareGroupStateRequest.TYPE),
-    /** Returns the start offsets and epochs of share-partitions. */
+    /** Returns the start offsets and epochs that a share group has for its partitions. */
     READ_SHARE_GROUP_STATE_SUMMARY(ReadShareGroupStateSummaryRequest.TYPE),
     /** Keeps a member of a streams group alive, and returns its tasks. */
     STREAMS_GROUP_HEARTBEAT(StreamsGroupHeartbeatRequest.TYPE),

@@ -72,8 +72,8 @@ public final class MetadataWatcher implements ZnodeStore.Listener {
     }
 
     // Reference kafka#metadata: Do not let two clusters use the same ZooKeeper servers, because their brokers then form
-    // one Kafka cluster. If you do, a broker may not know a stopped broker of the other cluster, because it has never
-    // seen that broker running. It then assigns no replicas to the stopped broker, and does not list it as fenced.
+    // one Kafka cluster. Also, broker A may never have seen the other cluster's broker B running. While B is stopped, A
+    // then assigns no replicas to B, and does not list B as fenced.
     /** {@return the brokers of the cluster that the newest image lacks, sorted by node id} */
     public List<BrokerRegistration> stoppedBrokers() {
         return knownBrokers.values().stream()

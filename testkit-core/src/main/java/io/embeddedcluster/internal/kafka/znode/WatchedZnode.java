@@ -26,9 +26,9 @@ import java.util.function.UnaryOperator;
 public final class WatchedZnode<T> implements ZnodeStore.Listener {
 
     /**
-     * The total size of the ACLs of a cluster, which is enough for about 7,500 ACLs. The SCRAM credentials and the quotas each have a
-     * limit of the same size, because each of the three is stored in one znode. A change that would exceed the limit gets
-     * {@code POLICY_VIOLATION}.
+     * The total size of the ACLs of a cluster, which is enough for about 7,500 ACLs. The reason is that one znode
+     * stores all ACLs. The SCRAM credentials have their own znode with the same limit, and so do the quotas. A change
+     * that would exceed the limit gets {@code POLICY_VIOLATION}.
      */
     @Limit("Kafka")
     private static final int MAX_BYTES = 1_000_000;

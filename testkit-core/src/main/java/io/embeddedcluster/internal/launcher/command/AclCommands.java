@@ -19,7 +19,8 @@ final class AclCommands {
                 "acls <user>", 1, words -> String.join("; ", cluster.users().acls(words.get(0))));
         // Reference programs#users-of-kafka: `grant <user> <acl>` | adds a right, as in `grant shop read topic orders`
         onAcl(commands, "grant", (user, acl) -> cluster.users().grant(user, acl));
-        // Reference programs#users-of-kafka: `revoke <user> <acl>` | takes the right away
+        // Reference programs#users-of-kafka: `revoke <user> <acl>` | removes a right, as in `revoke shop read topic
+        // orders`
         onAcl(commands, "revoke", (user, acl) -> cluster.users().revoke(user, acl));
     }
 

@@ -52,13 +52,14 @@ final class ClusterRequests {
     void addTo(CommandTable commands) {
         RequestFaultCommands verbs = new RequestFaultCommands(this::select);
         verbs.addTo(commands);
-        // Reference programs#kafka: `answer <node> <request> <error> [<choice>...]` | answers the request with this
-        // error. The node can also be a ZooKeeper server
+        // Reference programs#kafka: `answer <node> <request> <error> [<choice>...]` | makes a broker or ZooKeeper
+        // server answer requests of this type, such as `produce`, with this error. A
+        // [`<choice>`](#arguments-of-commands) limits the fault
         verbs.add(commands, "answer", "<error>", ClusterRequests::answer);
     }
 
     // Reference programs#arguments-of-commands: `<node>`, in a command for requests such as `lose-answer` | the name of
-    // a server, or `every-broker` or `every-quorum-node`
+    // a server, `every-broker` for all Kafka brokers, or `every-quorum-node` for all ZooKeeper servers
     private RequestFaults<?> select(String node, String request, List<String> choices) {
         if (node.equals(EVERY_BROKER)) {
             return kafka(request, choices, faults.onEveryBroker()::request);

@@ -17,7 +17,7 @@ final class PlantCommand {
     void addTo(CommandTable commands) {
         // Reference programs#kafka: `plant <bug>` | plants [a bug in the
         // brokers](../../testkit-runtime/src/main/java/io/embeddedcluster/fault/BrokerBug.java), such as
-        // `skips-records`. `heal` does not remove it
+        // `skips-records`, to prove that your test can fail. The command `heal` does not remove it
         commands.ask(
                 "plant <bug>",
                 1,

@@ -21,15 +21,16 @@ final class SessionCommands {
     }
 
     void addTo(CommandTable commands) {
-        // Reference programs#zookeeper: `sessions` | the sessions of ZooKeeper clients, and their servers
+        // Reference programs#zookeeper: `sessions` | the session id of each ZooKeeper client, with its server
         commands.ask("sessions", 0, words -> sessions());
         // Reference programs#zookeeper: `expire <session>` | ends the session
         onSession(commands, "expire", Session::expire);
-        // Reference programs#zookeeper: `disconnect <session>` | resets the connection of the client
+        // Reference programs#zookeeper: `disconnect <session>` | resets the connection of the session's client
         onSession(commands, "disconnect", Session::disconnect);
-        // Reference programs#zookeeper: `hold <session>` | cuts the client off from all servers
+        // Reference programs#zookeeper: `hold <session>` | stops all data between the session's client and all servers
         onSession(commands, "hold", Session::hold);
-        // Reference programs#zookeeper: `move <session> <quorum-node>` | makes the client connect to this server
+        // Reference programs#zookeeper: `move <session> <quorum-node>` | makes the session's client connect to this
+        // ZooKeeper server
         commands.order("move <session> <quorum-node>", 2, this::move);
     }
 

@@ -41,7 +41,7 @@ final class WaitCommands {
                 1,
                 words -> cluster.await().group(words.get(0)).hasNoLag());
         // Reference programs#waiting-for-kafka-and-zookeeper: `await completed <transactional-id>` | the last
-        // transaction has ended in each of its partitions
+        // transaction with this id has ended in all its partitions
         conditions.order(
                 "completed <transactional-id>",
                 1,

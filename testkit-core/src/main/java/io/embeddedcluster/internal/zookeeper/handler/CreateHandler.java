@@ -60,8 +60,8 @@ final class CreateHandler implements WriteHandler<CreateRequest> {
         return WriteResult.done(path, request.op() == OpCode.CREATE ? null : stat);
     }
 
-    // Reference zookeeper#stricter-or-more-robust: a createTTL request without a TTL, whose create mode is not a TTL
-    // mode | the server stops | BAD_ARGUMENTS
+    // Reference zookeeper#stricter-or-more-robust: a createTTL request has neither a TTL nor a create mode with a TTL |
+    // the server stops | BAD_ARGUMENTS
     /** A TTL is valid only for a TTL node, and only createTTL creates a TTL node. */
     private static boolean hasRightTtl(CreateRequest request, CreateMode mode) {
         if (mode.isTtl()) {

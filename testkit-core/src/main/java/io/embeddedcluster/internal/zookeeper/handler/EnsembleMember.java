@@ -144,8 +144,6 @@ public record EnsembleMember(
         return address.substring(address.lastIndexOf(':'));
     }
 
-    // Reference zookeeper#reconfiguration: Our servers compare host names as text when they check that no two servers
-    // have the same address.
     /**
      * Returns whether both servers have the same address. As in ZooKeeper, loopback and wildcard addresses are ignored, and
      * names are compared as text.

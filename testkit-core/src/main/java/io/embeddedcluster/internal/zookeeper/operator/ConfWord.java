@@ -34,7 +34,8 @@ final class ConfWord implements FourLetterWord {
     }
 
     private static void ensemble(ServerView.Settings settings, StringBuilder out) {
-        // Reference zookeeper#four-letter-commands: `conf` reports our election timeout as `initLimit` and `syncLimit`.
+        // Reference zookeeper#four-letter-commands: `conf` shows our servers' timeout for leader elections in the
+        // fields `initLimit` and `syncLimit`.
         line(out, "initLimit", settings.limitTicks());
         line(out, "syncLimit", settings.limitTicks());
         line(out, "electionAlg", FAST_ELECTION);

@@ -125,9 +125,9 @@ public final class ZkLeader {
     }
 
     // Reference zookeeper#stricter-or-more-robust: a client has moved to another server, but still uses its old
-    // connection | pings on the old connection keep the session alive. The old server still answers an empty `multi`,
-    // and a `sync` if it is a follower | these pings do not keep the session alive. An empty `multi` or a `sync` closes
-    // the old connection
+    // connection | pings on the old connection keep the session alive. The old server still answers an empty `multi`.
+    // If this server is a follower, it also answers a `sync` | these pings do not keep the session alive. An empty
+    // `multi` or a `sync` closes the old connection
     /** Called when a server reports the activity of sessions. Sessions that have moved away from this server are ignored. */
     public void touched(long forwarderId, List<PeerMessage.Touch> touches) {
         long now = host.clock().nanos();

@@ -237,8 +237,9 @@ final class ClientConnection implements StreamHandler, Watcher, ConnectionView {
         writingBytes += bytes;
     }
 
-    // Reference zookeeper#configs-and-limits: `globalOutstandingLimit` counts | the requests of all clients | the
-    // requests of each connection separately, so a fault that hits one client does not slow the other clients
+    // Reference zookeeper#configs-and-limits: `globalOutstandingLimit` | limits the requests of all clients together |
+    // limits the requests of each connection separately, so a fault that hits one client does not slow the other
+    // clients
     /** Stops reading while too many requests have no reply, until half of them have one. Long writes stop it too, until they are applied. */
     void limitRequests() {
         int limit = config.maxOutstanding();

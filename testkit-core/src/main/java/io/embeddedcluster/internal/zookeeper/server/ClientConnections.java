@@ -64,8 +64,8 @@ public final class ClientConnections {
         if (limit > 0 && all.size() >= limit) {
             return "more than maxCnxns=" + limit;
         }
-        // Reference zookeeper#configs-and-limits: `maxClientCnxns` | 60 | no limit, because all clients have the same
-        // address. If you set a limit, the connections of brokers do not count
+        // Reference zookeeper#configs-and-limits: the default of `maxClientCnxns` | 60 | no limit, because all clients
+        // have the same address. If you set a limit, the connections of brokers do not count
         int limitPerAddress = config.maxConnectionsPerAddress();
         if (limitPerAddress == 0 || gate.isInternal()) {
             return null;

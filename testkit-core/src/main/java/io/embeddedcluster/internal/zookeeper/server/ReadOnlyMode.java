@@ -44,7 +44,7 @@ public final class ReadOnlyMode {
         this.service = service;
         this.state = state;
         this.connections = connections;
-        // Reference zookeeper#configs-and-limits: a server without a leader enters read-only mode after | one
+        // Reference zookeeper#configs-and-limits: the time until a server without a leader enters read-only mode | one
         // `tickTime`, but at least 2 s | two election timeouts, but at least one `tickTime`
         Duration elections = spec.raft().electionTimeoutMax().multipliedBy(2);
         Duration tick = spec.config().tick();

@@ -22,10 +22,11 @@ import java.util.Locale;
 public final class TreeLimit {
 
     /**
-     * The fixed cost of one znode, with which a server estimates its use of the heap. The server adds six times the size of the
-     * znode's path, data and ACL. All servers together may fill five eighths of the heap, so three servers in a heap of 512 MB hold
-     * about 17 MB of data. Beyond this, a write that adds data gets {@code QUOTA_EXCEEDED}, and the server logs a warning. Reads,
-     * deletions and the writes of Kafka brokers still succeed.
+     * The memory that a server counts for each znode, in addition to six times the size of the znode's path, data and
+     * ACL. The limit applies to the sum: the znodes of all servers may fill five eighths of the heap. So three servers
+     * in a heap of 512 MB hold about 17 MB of data. Beyond the limit, a write that adds data gets
+     * {@code QUOTA_EXCEEDED}, and the server logs a warning. Reads, deletions and the writes of Kafka brokers still
+     * succeed.
      */
     @Limit("ZooKeeper")
     private static final int ZNODE_BYTES = 600;

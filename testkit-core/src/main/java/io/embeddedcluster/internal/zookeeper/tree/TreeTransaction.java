@@ -49,8 +49,8 @@ public final class TreeTransaction {
     }
 
     // Reference zookeeper#stricter-or-more-robust: concurrent creations of sequential znodes, after the counter has
-    // reached 2147483647 | the numbers continue at -2147483648 | the creations get NODE_EXISTS, except within one
-    // `multi`
+    // reached 2147483647 | the numbers continue at -2147483648 | the counter stops, so the creations get NODE_EXISTS.
+    // Only within one `multi` does the counter overflow
     /**
      * {@return the number for the next sequential child}
      *

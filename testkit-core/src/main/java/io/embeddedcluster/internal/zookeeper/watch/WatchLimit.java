@@ -10,10 +10,11 @@ import java.util.function.Consumer;
 public final class WatchLimit {
 
     /**
-     * The share of the heap that the watches of all servers may fill. Each server has an equal part. A watch counts as 400 bytes plus twice
-     * the length of its path, and a persistent watch counts twice unless it is recursive. Beyond the limit, a request for a new watch gets
-     * {@code QUOTA_EXCEEDED}, and the server logs a warning. A client that reconnects keeps its watches, unless they would bring one server
-     * to twice the whole share. The server then closes the connection. Kafka brokers can always set watches.
+     * The share of the heap that the watches of all servers may fill. Each server has an equal part. A watch counts as
+     * 400 bytes plus twice the length of its path, and a persistent watch counts twice unless it is recursive. Beyond
+     * the limit, a request for a new watch gets {@code QUOTA_EXCEEDED}, and the server logs a warning. A client that
+     * reconnects keeps its watches even beyond the limit. But if the watches of one server would then exceed twice the
+     * share of all servers, this server closes the client's connection. Kafka brokers can always set watches.
      */
     @Limit("ZooKeeper")
     private static final int WATCH_PERCENT = 20;

@@ -26,9 +26,9 @@ public enum OpCode {
     PING(11),
     /** Lists the children of a znode, and reads its stat. */
     GET_CHILDREN2(12),
-    /** Fails a multi if a znode does not have a given version. */
+    /** Checks the version of a znode as a part of a {@code MULTI} request, which fails if the version differs. */
     CHECK(13),
-    /** Carries out several writes, or none of them. */
+    /** Carries out several writes atomically: either all succeed, or none. */
     MULTI(14),
     /** Creates a znode, and reads its stat. */
     CREATE2(15),
@@ -38,9 +38,9 @@ public enum OpCode {
     CHECK_WATCHES(17),
     /** Removes watches. */
     REMOVE_WATCHES(18),
-    /** Creates a container, which is deleted after its last child. */
+    /** Creates a container znode, which the server deletes after its last child has been deleted. */
     CREATE_CONTAINER(19),
-    /** Deletes a container or a TTL node; only servers may send it. */
+    /** Deletes a container znode or a znode with a TTL; only servers may send this request. */
     DELETE_CONTAINER(20),
     /** Creates a TTL node, which is deleted if it has no children and was not changed for its TTL. */
     CREATE_TTL(21),
@@ -62,7 +62,7 @@ public enum OpCode {
     ADD_WATCH(106),
     /** Lists the identities that the client has proved. */
     WHO_AM_I(107),
-    /** Creates a session; part of the connect request. */
+    /** Creates a session when a client connects. */
     CREATE_SESSION(-10),
     /** Closes the session. */
     CLOSE_SESSION(-11),

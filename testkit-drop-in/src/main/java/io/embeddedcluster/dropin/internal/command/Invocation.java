@@ -43,7 +43,8 @@ public record Invocation(List<String> arguments, String input, Inside inside) {
         return SavedText.utf8(path, content, UnaryOperator.identity());
     }
 
-    // Reference drop-in#commands: The programs can reach only the server of their own container.
+    // Reference drop-in#commands: An imitated program, such as `redis-cli`, can connect only to the server of the
+    // container in which you run it.
     /** {@return the address on this machine; empty if the container does not listen on the port} A program never reaches another host. */
     Optional<String> server(String host, String port) {
         if (!host.matches("|localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|/.*")

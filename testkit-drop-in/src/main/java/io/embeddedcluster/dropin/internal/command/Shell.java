@@ -27,7 +27,7 @@ public final class Shell {
     }
 
     // Reference drop-in#refusals-and-errors: a mistake in a command that the test runs in the container | The command
-    // prints an error. It exits with the code of the real program, or else with 1
+    // prints an error. Its exit code is either 1 or the code that the real program has for this mistake
     /**
      * Runs a command. A wrong value ends the program with the exit code 1.
      *

@@ -131,8 +131,8 @@ record ContainerSpec(JsonObject json) {
     }
 
     // Reference drop-in#all-served-containers: files that you bind or copy into the container | The testkit only reads
-    // them. It imitates the commands of the container, so they start no process and write no file on your machine. The
-    // exception is [PostgreSQL](databases.md#refused-statements), which is a real process
+    // these files. It only imitates the container's commands, so no command starts a process or writes a file on your
+    // machine. But [PostgreSQL](databases.md#refused-statements) runs as a real process
     /** {@return the files of this machine that the test binds into the container, by their paths in the container} */
     Map<String, byte[]> boundFiles() {
         Map<String, byte[]> files = new LinkedHashMap<>();

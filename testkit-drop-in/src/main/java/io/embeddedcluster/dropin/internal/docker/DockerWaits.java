@@ -15,9 +15,9 @@ final class DockerWaits {
 
     private DockerWaits() {}
 
-    // Reference drop-in#links-to-brokers-in-docker: speed of an exploration | The testkit cannot skip idle time, so
-    // each run takes its real time. Each run also starts the containers of its test class again. With a real Kafka,
-    // give the exploration several minutes, as with `-Dembeddedcluster.explore.seconds=300`
+    // Reference drop-in#links-to-brokers-in-docker: speed of an exploration | The testkit cannot move the clock
+    // forward, so each wait takes its full time. Each run of a test also starts the containers of its test class again.
+    // With a real Kafka, give the exploration several minutes, as with `-Dembeddedcluster.explore.seconds=300`
     /** Notes that this thread calls Docker. Its wait lasts until it has left the methods of the container. */
     static void begin() {
         if (SkippedTime.isOn()) {

@@ -51,11 +51,11 @@ final class Neighbours {
         inDocker.values().forEach(each -> needed.add(each.image().repository()));
     }
 
-    // Reference drop-in#links-to-brokers-in-docker: a broker in a `Network` that no other container needs | An
-    // exploration replaces this broker with the testkit's server in its [extra JVMs](exploration.md#slower-modes), so
-    // that it can try all faults and skip idle time. It does so only if, in the ordinary run of your tests, each other
-    // container in the `Network` was a database or a broker of another system, such as Redis beside Kafka. A Kafka
-    // beside its ZooKeeper stays in Docker. To keep the real broker, name its image in `embeddedcluster.dropIn.docker`
+    // Reference drop-in#links-to-brokers-in-docker: a broker in a `Network` that no other container needs | The
+    // ordinary run of your test uses Docker. But an exploration reruns the test with the testkit's server, in [extra
+    // JVMs](exploration.md#slower-modes), to try all faults and to skip waits. The broker counts as not needed if its
+    // `Network` has only databases and brokers of other products, such as Redis beside Kafka. A Kafka beside its
+    // ZooKeeper stays in Docker. To keep the real broker, name its image in `embeddedcluster.dropIn.docker`
     /** {@return the setting with which a worker serves the brokers that no container needs} */
     synchronized Map<String, String> settingOfWorkers() {
         List<String> names = moved.stream()

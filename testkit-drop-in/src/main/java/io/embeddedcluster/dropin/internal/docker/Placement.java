@@ -63,7 +63,7 @@ record Placement(Optional<RealDocker> real) {
 
     // Reference drop-in#refusals-and-errors: a mistake that the real server would reject too, such as a syntax error in
     // a script | Without Docker, the test fails, even if its class has `disabledWithoutDocker`. The message says `has
-    // an error`, and names the place
+    // an error`, and names the place of the mistake
     /** {@return the message for a part of a container} An error of the user gets no advice, and skips no test. */
     String refusal(ImageName image, IllegalArgumentException reason) {
         if (WrongInputException.isBehind(reason)) {

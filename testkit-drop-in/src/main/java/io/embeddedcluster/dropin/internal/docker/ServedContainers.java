@@ -87,7 +87,7 @@ final class ServedContainers {
 
     // Reference drop-in#all-served-containers: features of Docker that still work | You can kill, stop, start, restart,
     // pause and unpause the container, and reuse it within one JVM. You can give it fixed ports, the network mode
-    // `host`, a name and labels. The name of the image may begin with a registry
+    // `host`, a name and labels. The image may come from another registry
     private Response act(ServedContainer container, String action, Call call) {
         switch (action) {
             case "GET /json" -> {

@@ -45,7 +45,7 @@ final class ShownPorts {
     }
 
     // Reference drop-in#links-to-brokers-in-docker: a singleton container, which all classes share | An exploration
-    // does not start it again for each run, so it keeps the data of earlier runs
+    // does not restart this container between the runs of a test. So the broker keeps the data of earlier runs
     private Optional<String> open(int port, String server) {
         closings.add(OwnPorts.addAnyContainer(Relay.resolveUpstream(server)));
         Optional<String> link =
@@ -67,11 +67,12 @@ final class ShownPorts {
         return relay.address();
     }
 
-    // Reference drop-in#links-to-brokers-in-docker: `embeddedcluster.explore=true` turns the proxies on. If you inject
-    // faults with `@ExploreTest` or `DropIn.world()` instead, turn the proxies on with
-    // `embeddedcluster.dropIn.links=true`.
-    // Reference drop-in#links-to-brokers-in-docker: A Redis or Valkey container gets a proxy by default if it runs in
-    // Docker only because [the testkit supports its release only in part](#containers-that-run-in-docker).
+    // Reference drop-in#links-to-brokers-in-docker: The setting `embeddedcluster.explore=true` turns the proxies on. If
+    // you [inject faults yourself](../drop-in.md#add-faults), or explore a single test with `@ExploreTest`, turn them
+    // on with `embeddedcluster.dropIn.links=true`.
+    // Reference drop-in#links-to-brokers-in-docker: Some releases of Redis and Valkey [stay in
+    // Docker](#containers-that-run-in-docker), because the testkit supports them only in part. If a container stays
+    // there for this reason alone, it gets a proxy without any setting.
     // Reference drop-in#links-to-brokers-in-docker: possible faults | The testkit can disturb requests and connections,
     // and kill your application. It cannot kill the broker, fail it over, or read its data
     /** An image that only its release has sent to Docker keeps its faults in an ordinary build. */
@@ -97,9 +98,9 @@ final class ShownPorts {
     // Reference drop-in#databases: If you have Docker, the images `postgres`, `mysql`, `mariadb`, `postgis/postgis`,
     // `pgvector/pgvector`, `timescale/timescaledb` and `debezium/postgres` run there. The testkit puts [a
     // proxy](../databases.md) in front of them.
-    // Reference drop-in#databases: A container with a fixed port or with [TLS](databases.md#tls) gets no proxy. If
-    // Docker runs on another host, a database gets a proxy only if you [turn on the proxies for
-    // brokers](#links-to-brokers-in-docker) too.
+    // Reference drop-in#databases: To inject faults, the testkit needs a proxy in front of the database. A container
+    // with a fixed port or with [TLS](databases.md#tls) gets no proxy. If Docker runs on another host, a database gets
+    // a proxy only if you [turn on the proxies for brokers](#links-to-brokers-in-docker) too.
     private Optional<String> linkDatabase(ContainerSpec known, int port, String server) {
         return DatabaseImage.of(known.image())
                 .filter(kind -> kind.port() == port && Settings.linksDatabases())

@@ -30,8 +30,8 @@ public final class BrokerPorts {
 
     // Reference drop-in#links-to-brokers-in-docker: TLS to Kafka, or on the ports 6379 and 5672 | The proxy cannot read
     // the encrypted requests. So faults can hit a connection, but not a single request
-    // Reference drop-in#links-to-brokers-in-docker: Kafka with SASL | If the testkit kills your consumer, the broker
-    // removes it from its group only after the session timeout, so the test must wait that long
+    // Reference drop-in#links-to-brokers-in-docker: Kafka with SASL | The proxy has no login, so it cannot remove a
+    // killed consumer from its group. Your test must wait until the broker does so, after the session timeout
     /**
      * Returns the link for a port of a container; empty if no broker is known there.
      *

@@ -67,16 +67,16 @@ public final class Images {
                 // `*.sql` files in `/docker-entrypoint-initdb.d`
                 // Reference drop-in#postgresql-without-docker: features that the testkit refuses | shell scripts, TLS,
                 // config files, `COPY … FROM stdin` in a script, and each backslash command of psql except `\connect`
-                // Reference drop-in#postgresql-without-docker: SQL that could reach your machine | PostgreSQL runs
-                // directly on your machine, so the testkit [refuses such statements and
-                // options](databases.md#refused-statements). It cannot catch them all, and prints what it cannot refuse
-                // when the container starts
+                // Reference drop-in#postgresql-without-docker: SQL and options that could access your files or run
+                // programs | PostgreSQL runs directly on your machine, so the testkit [refuses
+                // them](databases.md#refused-statements). It cannot detect all such SQL, and prints this limit when the
+                // container starts
                 // Reference drop-in#postgresql-without-docker: an error in a script in `/docker-entrypoint-initdb.d` |
                 // The failure shows PostgreSQL's message, the name of the script, and the line
                 // Reference drop-in#postgresql-without-docker: your PostgreSQL binaries are older than the tag of the
-                // image, and you let the testkit [ignore the version](#what-you-can-ignore) | Your SQL may need the
-                // newer release. So the testkit mentions the older release in the errors of scripts, and in errors
-                // about unknown syntax, functions, columns and options
+                // image, and you let the testkit [ignore the version](#what-you-can-ignore) | Your SQL may fail because
+                // it needs the newer release. So the testkit adds a hint about the older release to errors of scripts,
+                // and to errors about unknown syntax, functions, columns and options
                 // Reference drop-in#postgresql-without-docker: the encoding of the file of `withInitScript` |
                 // Testcontainers itself reads this file as UTF-8, and replaces invalid bytes without a message
                 "postgres",

@@ -104,8 +104,8 @@ final class KafkaGroup {
     }
 
     // Reference drop-in#kafka: the KRaft quorum of several containers | Each container that `controller.quorum.voters`
-    // names is also a voter. If you stop so many containers that no majority of the voters is left, the cluster elects
-    // no leader and creates no topic
+    // names acts as a KRaft voter. If you stop so many containers that no majority of the voters is left, the cluster
+    // elects no leader and creates no topic
     // Reference drop-in#kafka: a KRaft voter whose container has not started yet, or has no broker | The testkit treats
     // this voter as running, so it helps to form the majority
     /** {@return the node ids of the KRaft voters} Each voter has one quorum node, in this order. */

@@ -115,8 +115,8 @@ record KafkaSecurity(KafkaSetup setup, Map<String, String> users, Optional<SSLCo
         return builder;
     }
 
-    // Reference drop-in#kafka: a container command that edits a file of the image to add SCRAM users with `--add-scram`
-    // | The testkit does not support this command, so the container needs Docker
+    // Reference drop-in#kafka: a start command that adds SCRAM users by inserting `--add-scram` into a file of the
+    // image | The testkit does not support this edit, so the container needs Docker
     /** Adds the users of {@code kafka-storage format --add-scram}. */
     static void addScramUsers(String script, Cluster cluster) {
         SCRAM_USER

@@ -95,13 +95,14 @@ final class KafkaServers implements Servers {
         }
     }
 
-    // Reference drop-in#kafka: the environment variable `EMBEDDEDCLUSTER_BROKERS` | It sets how many brokers replace a
-    // single Kafka container. A container in a `Network` can have only one broker. Topics have up to three replicas by
-    // default
-    // Reference drop-in#kafka: a container that has [`EMBEDDEDCLUSTER_BROKERS`](../drop-in.md#add-faults), and also a
-    // feature that the testkit lacks | The test fails. The testkit does not fall back to Docker, because the real image
-    // would ignore your number of brokers. The container runs in Docker only if the setting
-    // `embeddedcluster.dropIn.docker` names its image, or if [all containers run there](#containers-that-run-in-docker)
+    // Reference drop-in#kafka: the environment variable `EMBEDDEDCLUSTER_BROKERS` | It sets how many brokers the
+    // testkit starts for one Kafka container. By default, each partition then has one replica per broker, but at most
+    // three. For a container in a Testcontainers `Network`, the value must be 1
+    // Reference drop-in#kafka: a container sets its number of brokers with
+    // [`EMBEDDEDCLUSTER_BROKERS`](../drop-in.md#add-faults), but needs a feature that the testkit lacks | The test
+    // fails. The testkit does not fall back to Docker, because the real image would ignore this number. The container
+    // runs in Docker only if the setting `embeddedcluster.dropIn.docker` names its image, or if [all containers run
+    // there](#containers-that-run-in-docker)
     /** A proxy in the network can stand for only one broker. */
     private static int brokerCount(Recipe recipe) {
         boolean hasNetwork = recipe.surroundings().hasNetwork();

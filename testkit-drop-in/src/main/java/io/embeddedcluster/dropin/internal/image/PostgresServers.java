@@ -208,8 +208,8 @@ record PostgresServers(
         return setting.group(1).replace('-', '_').toLowerCase(Locale.ROOT);
     }
 
-    // Reference databases#refused-statements: The testkit also refuses a container whose `-c` options or
-    // `POSTGRES_INITDB_ARGS` name files or commands.
+    // Reference databases#refused-statements: The testkit also refuses to replace a PostgreSQL container whose `-c`
+    // options or `POSTGRES_INITDB_ARGS` name files or commands.
     private static boolean needsFiles(String name, String value) {
         return name.matches(OF_FILES) || ServerFolder.isLeftBy(name, value);
     }

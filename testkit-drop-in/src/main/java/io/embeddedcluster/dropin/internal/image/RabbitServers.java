@@ -188,8 +188,8 @@ record RabbitServers(RabbitCluster rabbit, String release, boolean delays, Map<S
         return Stream.concat(debugLog(), start).toList();
     }
 
-    // Reference drop-in#all-served-containers: RabbitMQ's `log.console.level = debug` | The server also logs the
-    // settings of its config files, but no other debug lines
+    // Reference drop-in#all-served-containers: RabbitMQ's `log.console.level = debug` | The testkit's RabbitMQ then
+    // logs the name of each setting in its config files. It writes no other debug lines
     /** At this level, the log of a start shows whether the node has read a config file. */
     private Stream<String> debugLog() {
         return settings.keySet().stream()

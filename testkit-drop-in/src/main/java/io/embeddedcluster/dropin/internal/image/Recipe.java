@@ -118,7 +118,7 @@ public final class Recipe {
 
     // Reference drop-in#all-served-containers: settings for folders, logs, heap, cluster id and quorum, such as
     // `log.dirs` | They have no effect, because the testkit's servers keep their data in memory or in a temporary
-    // folder. Redis refuses `CONFIG SET dir`
+    // folder. The testkit's Redis refuses to change its folder with `CONFIG SET dir`
     /** Takes the variables that only concern the process of a real server, such as its heap and its log. */
     void dropVariables(String pattern) {
         variables.keySet().removeIf(name -> name.matches(pattern));
@@ -135,9 +135,11 @@ public final class Recipe {
     }
 
     // Reference drop-in#refusals-and-errors: a script or config file that is not valid UTF-8 | The testkit does not
-    // replace the container, and its message names the invalid line. If the file is `rabbitmq.conf`, or an SQL script
-    // that names no encoding, the real server would reject it too, so the testkit reports an error in your container.
-    // The testkit accepts another encoding only in the comments of `redis.conf` and in the `--` comments of SQL
+    // replace the container, and its message names the invalid line. The testkit accepts invalid bytes only in the
+    // comments of `redis.conf` and in the `--` comments of SQL
+    // Reference drop-in#refusals-and-errors: invalid UTF-8 in `rabbitmq.conf`, or in an SQL script that names no
+    // encoding | The real server would reject this file too. So the testkit reports your mistake, not an unsupported
+    // feature
     /** {@return the text of a file that must be in UTF-8} */
     String takeFile(String path) {
         return takeFile(path, UnaryOperator.identity());
@@ -162,8 +164,8 @@ public final class Recipe {
     }
 
     // Reference drop-in#all-served-containers: settings for threads, buffers and metrics, and client settings such as
-    // `acks` in a broker's config | If you have no Docker, the testkit's server ignores these settings, and the testkit
-    // prints their names when the server starts
+    // `acks` in a broker's config | If you have Docker, such a container runs there. Without Docker, the testkit
+    // replaces it, ignores these settings, and prints their names at the start
     /** Notes parts that the servers lack, and that hardly any test needs. If there is a Docker, it runs such a container. */
     void tolerate(Collection<String> names) {
         names.stream().filter(name -> !Settings.ignores(name)).forEach(tolerated::add);

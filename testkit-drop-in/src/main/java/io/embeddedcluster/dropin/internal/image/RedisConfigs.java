@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 
 /** Reads the configs of a container of Redis or Valkey. */
 final class RedisConfigs {
-    // Reference drop-in#what-you-can-ignore: `appendonly` | The server that replaces a `redis` container writes an
-    // append-only file, so it keeps its data after a kill. [An exploration does the same](#redis) by itself
+    // Reference drop-in#what-you-can-ignore: `appendonly` | The testkit ignores that your `redis` container has no
+    // append-only file, and writes one. So the server keeps its data after a kill. [An exploration](#redis) does this
+    // without the entry
     /** If the user ignores this config, the server gets an append-only file. */
     static final String APPEND_ONLY = "appendonly";
 
@@ -34,7 +35,8 @@ final class RedisConfigs {
                     + "|shutdown-timeout|propagation-error-behavior|(replica|slave)-(announce-port|announced|ignore-.*)";
 
     // Reference drop-in#redis: configs of a Redis Cluster that matter only between several nodes, such as
-    // `cluster-port` and `cluster-migration-barrier` | They have no effect, because the cluster has only one node
+    // `cluster-port` and `cluster-migration-barrier` | They have no effect, because a container with `--cluster-enabled
+    // yes` becomes a cluster of only one node
     /** These configs concern only the other nodes of a cluster and the file in which a node remembers them, and the container has one node. */
     private static final String OF_PEERS =
             "cluster-(config-file|port|migration-barrier|allow-replica-migration|(replica|slave)-no-failover|link-sendbuf-limit)";

@@ -43,8 +43,8 @@ final class RedisDirectives {
     private RedisDirectives() {}
 
     // Reference drop-in#refusals-and-errors: a stray invisible character in `redis.conf` or `rabbitmq.conf` | The
-    // testkit reports an error in the file. This applies to a carriage return without a line feed. Outside of quotes
-    // and comments, it also applies to characters such as a no-break space
+    // testkit reports an error in the file. A carriage return without a line feed is an error anywhere. A character
+    // such as a no-break space is an error only outside of quotes and comments
     /** Only a line feed ends a line, and only a whole line is a comment. */
     static List<Directive> ofFile(String path, String text) {
         List<Directive> directives = new ArrayList<>();

@@ -70,12 +70,12 @@ record RedisServers(RedisCluster redis, int port, String release, boolean hasAll
             builder.singleServer();
         }
         // Reference drop-in#redis: persistence in an ordinary test | As in the real image, the server saves only
-        // snapshots. So a kill loses the last writes. If the image is Bitnami's, the server also writes an append-only
-        // file
+        // snapshots, so a kill loses the writes since the last snapshot. But for Bitnami's images, the server also
+        // writes an append-only file
         // Reference drop-in#redis: persistence in an [exploration](../explore.md) | If your container sets no
         // persistence, the exploration turns on the append-only file, so that a restart does not wipe the input of your
-        // test. It then tries the loss of all data as a separate fault, [`lose-data`](redis.md#faults-by-name). The
-        // summary of the exploration mentions the added file
+        // test. The summary of the exploration mentions this change. The exploration tries the loss of all data as a
+        // separate fault, [`lose-data`](redis.md#faults-by-name)
         boolean lacksFile = !recipe.image().is("bitnami.*")
                 && !configs.containsKey(RedisConfigs.APPEND_ONLY)
                 && !Settings.ignores(RedisConfigs.APPEND_ONLY);

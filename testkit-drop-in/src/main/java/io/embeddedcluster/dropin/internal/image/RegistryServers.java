@@ -49,9 +49,10 @@ record RegistryServers(Surroundings.Neighbour kafka, int port, Runnable departur
                 PREFIX
                         + "(KAFKASTORE_(SECURITY_PROTOCOL=PLAINTEXT|TOPIC=_schemas|TOPIC_REPLICATION_FACTOR=.*)|MODE_MUTABILITY=true|ACCESS_CONTROL_\\w+=.*)");
         Map<String, String> config = new TreeMap<>();
-        // Reference schema-registry#containers: `SCHEMA_COMPATIBILITY_LEVEL`, `AVRO_COMPATIBILITY_LEVEL`,
-        // `KAFKASTORE_TIMEOUT_MS` | a compatibility level such as `BACKWARD`, or for `KAFKASTORE_TIMEOUT_MS` a time in
-        // milliseconds, as in [the configs](#configs)
+        // Reference schema-registry#containers: `SCHEMA_COMPATIBILITY_LEVEL`, `AVRO_COMPATIBILITY_LEVEL` | a
+        // compatibility level such as `BACKWARD`
+        // Reference schema-registry#containers: `KAFKASTORE_TIMEOUT_MS` | how many milliseconds a request waits for the
+        // brokers
         for (String level : List.of("AVRO_COMPATIBILITY_LEVEL", "SCHEMA_COMPATIBILITY_LEVEL")) {
             recipe.takeVariable(PREFIX + level).ifPresent(value -> config.put("schema.compatibility.level", value));
         }

@@ -44,8 +44,8 @@ record Releases(String product, Collection<String> names) {
         return KafkaReleases.name(Optional.ofNullable(near.floor(number)).orElse(near.first()));
     }
 
-    // Reference drop-in#releases: If the table lacks your release, the testkit does not replace the container, and
-    // prints [the setting](#what-you-can-ignore) with which you accept the closest release.
+    // Reference drop-in#releases: If the testkit cannot imitate your release, it does not replace the container. It
+    // prints [a setting](#what-you-can-ignore) with which you can accept the closest release instead.
     /** Refuses an image for which the testkit has only another release, unless the user accepts this. */
     static void require(ImageName image, boolean isServed, String expected) {
         String name = Settings.versionOf(image.repository());

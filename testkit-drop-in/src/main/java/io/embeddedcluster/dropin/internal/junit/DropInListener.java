@@ -31,8 +31,7 @@ public final class DropInListener implements TestExecutionListener {
         }
     }
 
-    // Reference drop-in#limits: versions | `testkit-drop-in` needs Testcontainers 1.15 or newer, or Spring Kafka 3.0 to
-    // 4.2
+    // Reference drop-in#limits: supported libraries | Testcontainers 1.15 or newer, and Spring Kafka 3.0 to 4.2
     // Reference drop-in#limits: Testcontainers before 1.15 | All containers need Docker, and the testkit cannot disturb
     // their connections
     static boolean hasTestcontainers() {
@@ -49,9 +48,10 @@ public final class DropInListener implements TestExecutionListener {
         // The testkit needs JUnit's auto-detection of extensions, but before JUnit 5.12 this would activate the
         // extensions of the other library too. To avoid this, the testkit leaves auto-detection off, unless you set
         // `embeddedcluster.explore=true`
-        // Reference drop-in#limits: JUnit's auto-detection of extensions is off | The testkit replaces `@EmbeddedKafka`
-        // only in tests with a Spring context. A class with `disabledWithoutDocker` runs even if it needs Docker. An
-        // injected fault stays active after its test has ended
+        // Reference drop-in#limits: JUnit's auto-detection of extensions is off | The testkit's JUnit extension then
+        // does not run. So the testkit replaces `@EmbeddedKafka` only in tests with a Spring context. JUnit does not
+        // skip a class with `disabledWithoutDocker`, even if the class needs Docker. An injected fault stays active
+        // after its test has ended
         Function<String, Optional<String>> parameters = AutoDetection.parametersOf(plan);
         if (Settings.isOn()
                 && Settings.has("org.junit.jupiter.api.extension.Extension")

@@ -19,7 +19,8 @@ final class GlobalBrokerSwitch {
 
     // Reference drop-in#embeddedkafka: Spring's global broker, which all test classes share | The testkit replaces it
     // if you have set `spring.kafka.global.embedded.enabled=true` as a system property or in
-    // `junit-platform.properties`. The settings `spring.kafka.embedded.…` apply. Inject faults through `DropIn.world()`
+    // `junit-platform.properties`. The settings `spring.kafka.embedded.…` apply. To [inject
+    // faults](../drop-in.md#add-faults), call `DropIn.world().faults()`
     /** {@return whether the user wants the broker, and this module can serve it} */
     static boolean isOn(Function<String, Optional<String>> parameters) {
         return (isHidden(parameters) || isVisible(parameters))

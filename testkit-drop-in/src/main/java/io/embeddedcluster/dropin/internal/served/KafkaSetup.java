@@ -151,9 +151,9 @@ public record KafkaSetup(Map<String, String> configs) {
     }
 
     // Reference drop-in#kafka: a single broker in an [exploration](../explore.md) | The exploration starts three
-    // brokers in its place, so that it can try a failover. By default, they keep three replicas. They also sync each
-    // record to disk. Otherwise the exploration would blame your application for `min.insync.replicas=1`, which a
-    // single broker forces on your test
+    // brokers in its place, so that it can try a failover. By default, they keep three replicas. A test for one broker
+    // must use `min.insync.replicas=1`, with which a crash can lose records. To avoid blaming your application for
+    // this, the brokers sync each record to disk
     /**
      * A single broker forces {@code min.insync.replicas=1} on a test. With further brokers, an exploration would blame the application for this value.
      * If the test has chosen several brokers itself, it has also chosen their durability.

@@ -16,7 +16,8 @@ final class PassiveKafkaConfigs {
     // these configs, and prints their names when the container starts. It refuses a protocol version below 2.8 or a
     // format version below 0.11.0, because clients would notice the difference
     // Reference drop-in#kafka: `metadata.version` in `Admin.describeFeatures` | A real Kafka 3 with KRaft reports your
-    // `inter.broker.protocol.version` as its `metadata.version`. The testkit's brokers ignore your value
+    // `inter.broker.protocol.version` as its `metadata.version`. The `metadata.version` of the testkit's brokers does
+    // not depend on this config
     private static final Map<String, String> FIRST_RELEASES =
             Map.of("inter.broker.protocol.version", "2.8", "log.message.format.version", "0.11.0");
 

@@ -15,9 +15,10 @@ public final class Settings {
     /** How a user gets the real servers back. */
     public static final String SWITCH_OFF = "-D" + ConfigurationParameters.DROP_IN + "=false";
 
-    // Reference drop-in#what-you-can-ignore: `version` | The testkit imitates the closest release for every image whose
-    // release it lacks, and `@EmbeddedKafka` starts Kafka 4.4. It also replaces all releases of Redis and Valkey,
-    // including the releases that would [otherwise stay in Docker](#containers-that-run-in-docker)
+    // Reference drop-in#what-you-can-ignore: `version` | If the testkit cannot imitate the release of an image, it
+    // takes its closest release. `@EmbeddedKafka` starts Kafka 4.4, whichever release is on your class path. The
+    // testkit also replaces all releases of Redis and Valkey, including the releases that would [otherwise stay in
+    // Docker](#containers-that-run-in-docker)
     /** If the user ignores this name, each image gets the closest release, and the version of the project does not choose the server. */
     public static final String VERSION = "version";
 
@@ -138,9 +139,9 @@ public final class Settings {
                 .orElseGet(() -> number("embeddedcluster.seed").orElse(0L));
     }
 
-    // Reference drop-in#kafka: the setting `embeddedcluster.brokers` | It chooses how many brokers replace a single
-    // broker, in an ordinary test and in an exploration. It does not apply to a container in a `Network`. A test that
-    // already has several brokers keeps them
+    // Reference drop-in#kafka: the setting `embeddedcluster.brokers` | If your test has only one broker, the testkit
+    // starts this many brokers instead, also in an exploration. The setting does not apply to a container in a
+    // Testcontainers `Network`
     /** {@return how many Kafka brokers stand for one broker} An exploration needs three, so that leaders can fail. */
     public static int brokersForOne() {
         return number(BROKERS).map(Math::toIntExact).orElseGet(() -> {

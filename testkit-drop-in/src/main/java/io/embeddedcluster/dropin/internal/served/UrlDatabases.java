@@ -63,7 +63,8 @@ public final class UrlDatabases {
 
     // Reference databases#data-between-runs: Testcontainers discards the database of a `jdbc:tc:` URL when its last
     // connection closes, which a fault can cause. So the testkit keeps this database until the test ends, or until its
-    // Spring context closes. It does so in an exploration, and in a test that declares a cluster or calls `DropIn`.
+    // Spring context closes. It does so in an exploration, and in a test that declares a cluster or [injects faults
+    // through the class `DropIn`](../drop-in.md#add-faults).
     /** {@return a function that ends the keeping} It stops the databases that the driver would have stopped, so the next test begins as without faults. */
     static Runnable keep() {
         KEEPERS.incrementAndGet();

@@ -96,7 +96,7 @@ final class ServedBroker {
     }
 
     // Reference drop-in#embeddedkafka: `destroy()` of the `EmbeddedKafkaBroker` | It stops the brokers. As in Spring,
-    // it removes their system properties if they use ZooKeeper, and keeps the properties with KRaft. If you then call
+    // it removes the system properties of the brokers in ZooKeeper mode, but not in KRaft mode. If you then call
     // `afterPropertiesSet()`, brokers without data start at the same addresses
     synchronized void destroy() {
         brokers.close();

@@ -35,13 +35,13 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
         boolean isQuickCheck = confirmation.suspicion() == Judgment.VIOLATION
                 && !first.wasHeld()
                 && begun.way().canCauseFailure();
-        // Reference exploration#the-run-that-shows-a-bug: The earlier runs skip idle time. The last run usually uses
-        // the real clock, in the JVM in which the build runs its tests. This proves that the skipped time has not
-        // caused the failure.
-        // Reference exploration#the-run-that-shows-a-bug: In these situations, the last run skips idle time in an extra
-        // JVM, instead of using the real clock: the run would take long in real time, the fault comes before the test
-        // method, the fault is `stall-thread`, or the test fails only if the testkit [extends its waits](#the-hold). It
-        // usually also skips idle time if the bug does not [fail the build](settings.md#what-fails-the-build).
+        // Reference exploration#the-run-that-shows-a-bug: The last run usually takes place in real time, in the JVM in
+        // which the build runs its tests. This proves that the jumps of the clock have not caused the failure.
+        // Reference exploration#the-run-that-shows-a-bug: The last run usually takes place in real time. But it runs in
+        // an extra JVM with a jumping clock in four situations: the run would take long in real time, the fault comes
+        // before the test method, the fault is `stall-thread`, or the test fails only if the testkit [extends its
+        // waits](#the-hold). The clock usually also jumps if the bug does not [fail the
+        // build](settings.md#what-fails-the-build).
         boolean needsRealTime = (find.failsTest() || isQuickCheck)
                 && !waitsInVain()
                 && !find.isTooLong()
@@ -74,15 +74,12 @@ record FindReporter(SearchParts search, BegunCase begun, RunReport first, Confir
     }
 
     // Reference exploration#the-run-that-shows-a-bug: The clock of another process, such as PostgreSQL or a real
-    // container, does not jump. So the test can time out just before this process delivers a result. If your test uses
-    // such a process and a result never arrives, the last run therefore uses the real clock, and waits for the whole
-    // timeout of your test.
-    // Reference exploration#the-run-that-shows-a-bug: If your test uses another process, such as PostgreSQL, and a
-    // result never arrives, the last run waits in real time until the test times out. For example, Awaitility's
-    // `atMost(Duration.ofSeconds(30))` then delays the bug report by 30 s. This can double [the time to the first
-    // bug](../../verification/testkit-benchmarks/README.md#the-first-bug). To get the report sooner, shorten the
-    // timeout in your test. But leave your application enough time to recover from a fault, or the last run fails for a
-    // correct application too.
+    // container, does not jump. So a jump can make the test time out just before this process delivers a result. If a
+    // result is missing in such a test, the last run therefore waits in real time until the test times out. For
+    // example, Awaitility's `atMost(Duration.ofSeconds(30))` then delays the bug report by 30 s. This can double [the
+    // time to the first bug](../../verification/testkit-benchmarks/README.md#the-first-bug). To get the report sooner,
+    // shorten the timeout in your test. But leave your application enough time to recover from a fault, or the last run
+    // fails for a correct application too.
     /**
      * A long run in real time waits for the timeout of the test. It can refute the find only if the clock of another process has stayed behind. If the
      * testkit has held the test, this process must also do missing work.

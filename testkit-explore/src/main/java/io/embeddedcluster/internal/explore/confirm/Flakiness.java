@@ -21,8 +21,8 @@ public record Flakiness(Controls runs, String failure) {
     private static final int MOST_RUNS = 30;
 
     // Reference exploration#a-test-that-fails-without-a-fault: If a run fails without any fault, the testkit repeats
-    // the test without skipping idle time. If some repeats pass and some fail, the testkit reports the test as `FLAKY`,
-    // and fails the build.
+    // the test in real time, without [jumps of the clock](#the-clock-of-a-worker). If some repeats pass and some fail,
+    // the testkit reports the test as `FLAKY`, and fails the build.
     /** {@return the flakiness of a test that has failed without a fault during its search} The search must have no open run. */
     public static Optional<Flakiness> of(SearchParts search) {
         return search.controls().counts().failedCount() == 0

@@ -21,8 +21,9 @@ public final class KnownBugs {
         this.others = others;
     }
 
-    // Reference reports#two-failures-of-one-bug: Two tests in the same JVM suffer the same kind of harm from a fault at
-    // the same [kind of request](faults-by-name.md#moments), such as `INSERT into shipments`.
+    // Reference reports#two-failures-of-one-bug: Two tests in the same JVM fail with the same [kind of
+    // harm](#kinds-of-harm), such as `LOST`. Both faults have hit the same [kind of
+    // request](faults-by-name.md#moments), such as `INSERT into shipments`.
     /** {@return another test that has shown this bug, if this search learns of it only now} */
     Optional<String> adoptFromOtherTest(OtherTests.Bug bug, Judgment suspicion) {
         return others.finderOf(bug)
@@ -30,11 +31,11 @@ public final class KnownBugs {
     }
 
     // Reference reports#two-failures-of-one-bug: In two runs, the same assertion fails, and both faults have hit the
-    // same cluster, database or application. If the test has waited in vain, the application must also have left the
-    // same work undone.
-    // Reference reports#two-failures-of-one-bug: Both faults have hit a call from the same line of your source code,
-    // such as `Shipping.java:18`, and have caused the same [kind of harm](#kinds-of-harm), such as `LOST`. If the
-    // testkit does not know which call a fault has hit, it takes [a nearby call](#a-bug-on-the-console).
+    // same cluster, database or application. If the failure is a wait that timed out, the same kind of work must also
+    // be missing in both runs.
+    // Reference reports#two-failures-of-one-bug: Both faults have hit a request from the same line of your source code,
+    // such as `Shipping.java:18`, and have caused the same [kind of harm](#kinds-of-harm), such as `LOST`. If this line
+    // is unknown, the testkit uses the line of [a request just before or after the fault](#a-bug-on-the-console).
     /** {@return the result of a run that fails like a find} */
     Optional<SetAside> resultOf(RunReport failure) {
         return failure.signatures().stream()

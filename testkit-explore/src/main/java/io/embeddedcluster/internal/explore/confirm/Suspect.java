@@ -81,10 +81,10 @@ public final class Suspect {
         return search.bugs().resultOf(report).map(this::end);
     }
 
-    // Reference exploration#the-answer-of-a-call: A caller that gets an error can try again. So before the testkit
-    // reports `HALF DONE`, it repeats the failed call after the recovery. If this second call completes the work
-    // without duplicates, there is no bug. An example is a method that stores many items, and stops halfway. For a
-    // message that has ended as a dead letter, the testkit makes no second attempt.
+    // Reference exploration#the-answer-of-a-call: A caller that gets an error can try again. So if a failed call has
+    // done only half of its work, the testkit repeats the call after the recovery. If this completes the work without
+    // duplicates, there is no bug. For example, the second call can store the remaining items of a list. For a message
+    // that has ended as a dead letter, the testkit makes no second attempt.
     /** A caller that gets an error can call again. So half of the work is no bug if this repeat completes it, as with an idempotent batch. */
     public Optional<JudgedCase> ifRepeatCompletesWork() {
         boolean isCompleted = report.evidence().hasHalfOfCall()

@@ -143,7 +143,7 @@ public record Find(LiveFailure run, Optional<CallLine> line, Optional<String> wa
     // without faults. The comparison ignores these values. A bug report still prints them as they were in the failed
     // run.
     // Reference reports#the-difference-of-the-data: If a row with a generated id is lost, the testkit cannot know which
-    // id it would have had. The report then names the message from which the row should have come: `table shipments has
+    // id it would have had. So the report names the message that should have created the row: `table shipments has
     // nothing for "order-7f3a" of topic orders`.
     /** A check that knows a reason, or a crash, says more than a difference of the data. */
     private Headline headline(List<Difference> differences) {

@@ -20,17 +20,18 @@ public final class FindText {
         // Reference reports#a-bug-on-the-console: `Fault` | the fault, and the request or event at which it was
         // injected
         FAULT("Fault"),
-        // Reference reports#a-bug-on-the-console: `Line` | the place in your source code, such as `Shipping.java:18`,
-        // whose call the fault has hit. If the testkit does not know this place, it shows the last known call before
-        // the fault, or else the first call after the fault. The testkit knows such places only if the test has run in
+        // Reference reports#a-bug-on-the-console: `Line` | the line of your code, such as `Shipping.java:18`, that made
+        // the request which the fault hit. If this line is unknown, the report shows the line of the last known request
+        // before the fault, or else of the first request after it. The testkit knows lines only if the test has run in
         // [an extra JVM](exploration.md#slower-modes), which is the default
         LINE("Line"),
         // Reference reports#a-bug-on-the-console: `Then` | what happened after the fault, such as a second delivery of
         // a message, compared with a run without faults. The testkit follows only the first 200 messages of a run
         THEN("Then"),
         // Reference reports#a-bug-on-the-console: `Log` | the first warning or error that a class of your project has
-        // logged to the console after the fault. Without such an entry, the line shows the first error of a library, or
-        // else its first warning. If the fault has killed the application, the testkit ignores the entries of libraries
+        // logged to the console after the fault. If your classes have logged none, the report shows the first error
+        // that a library has logged, or else the first warning. If the fault has killed the application, the testkit
+        // ignores the entries of libraries
         LOG("Log"),
         // Reference reports#a-bug-on-the-console: `Test` | the failed assertion or wait
         TEST("Test"),
@@ -39,16 +40,16 @@ public final class FindText {
         // writes next to the reports of the build
         CURE("Cure"),
         // Reference reports#a-bug-on-the-console: `Again` | Java code that injects the same fault in an ordinary test.
-        // If needed, the report also says where to add `world.await().isAtRest()`, which waits until the application
-        // has finished its work
+        // If needed, the report also says where the test must [wait until the application has finished its
+        // work](exploration.md#the-hold), with `await().isAtRest()`
         AGAIN("Again"),
         // Reference reports#a-bug-on-the-console: `Page` | the address of [an HTML page about the
         // run](#the-page-of-a-run). In the same folder, a file `*.output.txt` contains the output of the application,
         // and a file `*.journal.txt` lists the events of the servers. If you [explore a
         // command](../ci.md#explore-a-command) such as `npm test`, the report has no `Page`
         PAGE("Page"),
-        // Reference reports#a-bug-on-the-console: `Found` | the number of the run that first showed the bug, and the
-        // time until the testkit had confirmed the bug
+        // Reference reports#a-bug-on-the-console: `Found` | the number of the run that first showed the bug, and how
+        // long the testkit took to find and confirm it
         FOUND("Found"),
         NOTE("Note");
 

@@ -51,8 +51,8 @@ final class CallRules {
     // Reference exploration#the-answer-of-a-call: a refusal such as `false`, or any other answer that differs from the
     // run without faults | nothing | passed
     // Reference exploration#the-answer-of-a-call: an error, a refusal, or any other answer that differs from the run
-    // without faults | only a part | the bug `HALF DONE`. There is no bug if a second attempt of the call completes the
-    // work
+    // without faults | only a part | the testkit repeats the call, and reports the bug `HALF DONE` unless this
+    // completes the work
     static Conduct conduct(FailedTest failed, FailureRecord record, Optional<MadeCalls> made) {
         boolean seesData = Stream.concat(Stream.of(failed.run().state()), failed.askedStates().stream())
                 .allMatch(State::hasStores);
@@ -69,8 +69,8 @@ final class CallRules {
                 .orElse(Conduct.UNKNOWN);
     }
 
-    // Reference exploration#a-call-whose-work-is-missing: The called method has no parameters, so its next call can do
-    // the rest.
+    // Reference exploration#a-call-whose-work-is-missing: The called method has no parameters. It finds its work
+    // itself, so its next call can do the rest.
     /** A later call can say no because the work is missing, as a call that takes a message. */
     private Optional<Conduct> ofSilentLoss(DataOfCalls known) {
         List<MadeCall> unusual =
@@ -101,9 +101,9 @@ final class CallRules {
                                 && TestReads.isSame(step.target(), missing.place()));
     }
 
-    // Reference exploration#calls-that-the-testkit-cannot-judge: If your application works in the background, Spring or
-    // [the testkit](../faults.md#kill-your-application) must start it. Otherwise the testkit does not judge its calls,
-    // because the failed test may have closed the application before its work was done.
+    // Reference exploration#calls-that-the-testkit-cannot-judge: If your application works in the background, the
+    // testkit judges calls only if Spring or [the testkit](../faults.md#kill-your-application) has started the
+    // application. Otherwise the failed test may have closed the application before its work was done.
     /** The failed test may have closed an application that would still do the missing work. A job in the background needs a first part of it. */
     private boolean mayStillCome(boolean lacksAllWork) {
         Set<WorkKind> background = failed.run().usual().background();
@@ -113,7 +113,7 @@ final class CallRules {
     }
 
     // Reference exploration#a-call-that-has-failed-halfway: the called method has no parameters, like a job that sends
-    // the rows of an outbox table | The next call of this method can do the rest of the work
+    // the rows of an outbox table | Such a method finds its work itself, so its next call can do the rest
     private Optional<Conduct> ofFailedWrite(DataOfCalls known) {
         List<MadeCall> suspects = suspects();
         if (suspects.isEmpty()) {

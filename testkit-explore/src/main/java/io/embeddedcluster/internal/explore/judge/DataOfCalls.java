@@ -141,9 +141,9 @@ final class DataOfCalls {
         // Reference exploration#a-call-that-has-failed-halfway: a message still waits for its consumer | The consumer
         // can do the rest of the work later
         // Reference exploration#a-call-that-has-failed-halfway: the test never reads the data that the call has left
-        // behind, such as a row in an audit table | The application may leave this data on purpose. A read counts if
-        // the test makes it through a client, through the application, or with a method of the testkit, such as
-        // `records(topic)`
+        // behind, such as a row in an audit table | The application may leave this data on purpose. The testkit notices
+        // if the test reads the data through a client, through the application, or with a method such as
+        // `cluster.records(topic)`
         Optional<Difference> handling = items.stream()
                 .filter(isNew.and(isOutside))
                 .findFirst()
@@ -196,7 +196,7 @@ final class DataOfCalls {
         ValueCounts due = without(undone);
         List<Item> items = steadyItems(calls, after(call), before(call), due);
         // Reference exploration#a-call-whose-work-is-missing: The application has stored a value that it never stores
-        // without faults, such as a status `PENDING`.
+        // without faults, such as a status `PENDING`. This can be its way to handle the fault.
         boolean hasNewValue = items.stream()
                 .anyMatch(item -> own.count(item) > 0
                         && calls.stream()

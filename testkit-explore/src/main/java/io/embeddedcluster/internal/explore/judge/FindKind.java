@@ -8,7 +8,8 @@ public enum FindKind {
     // Reference reports#kinds-of-harm: `CRASHED` | a process of the application has died, or the application cannot
     // start again
     CRASHED,
-    // Reference reports#kinds-of-harm: `HALF DONE` | a call has failed, and has left only a part of its work behind
+    // Reference reports#kinds-of-harm: `HALF DONE` | a call of your application has failed, but a part of its work
+    // remains in the data
     HALF_DONE,
     // Reference reports#kinds-of-harm: `STUCK` | a message still waits for its consumer, or the application keeps
     // retrying some work without success

@@ -15,11 +15,11 @@ public final class Judge {
 
     // Reference exploration#the-eight-rules: 1 | The test fails, but the fault has also hit a call of the test itself.
     // For example, an outage broke the test's own send, so the application never got its input | not judged
-    // Reference exploration#the-eight-rules: 2 | A check of the testkit fails, such as `shipped.check()`. Or a process
-    // of the application crashes, although the testkit has not killed it | bug
+    // Reference exploration#the-eight-rules: 2 | One of the testkit's [checks](../checks.md) fails. Or a process of the
+    // application crashes, although the testkit has not killed it | bug
     // Reference exploration#the-eight-rules: 3 | [The answer of a call](#the-answer-of-a-call) to your application
-    // contradicts the stored data. For example, `cart.add("coat")` returns as usual, but the cart lacks the coat. The
-    // same rule applies to a message that ends as a dead letter, although a part of its work is stored | bug
+    // contradicts the stored data. For example, `cart.add("coat")` returns as usual, but the cart lacks the coat. Or a
+    // message ends as a dead letter, although the application has stored a part of its result | bug
     // Reference exploration#the-eight-rules: 4 | The test fails because the application has done some work twice | bug
     // Reference exploration#the-eight-rules: 5 | The test fails only because the application has handled the fault
     // correctly: it has reported the error to its caller, or has used a [fallback value](#a-fallback) after a failed
@@ -63,10 +63,11 @@ public final class Judge {
         // Reference exploration#the-eight-rules: An application may put a message aside to handle it later, for example
         // in a retry topic. The test then misses the result, although the message is not lost. So such a run is not
         // judged, unless the testkit sees that the delay has done harm.
-        // Reference exploration#the-eight-rules: If an application puts a message aside for a later retry, the testkit
-        // recognizes two kinds of harm. First, the message can expire in a RabbitMQ queue. Second, it can come back
-        // late, and overwrite the result of a newer message. For example, the status "opened" replaces the later status
-        // "closed". The second harm counts only if the newer message was never put aside, and if no work is missing.
+        // Reference exploration#the-eight-rules: If an application puts a message aside for a later retry, this delay
+        // can do two kinds of harm that the testkit recognizes. First, the message can expire in a RabbitMQ queue.
+        // Second, it can come back late, and overwrite the result of a newer message. For example, the status "opened"
+        // replaces the later status "closed". The second harm counts only if the newer message was never put aside, and
+        // if no work is missing.
         if (run.has(Harm.MOVED) && !run.has(Harm.STUCK) && (run.hasWorkLeft() || !run.has(Harm.DOUBLED))) {
             return unlessHonest(run, Judgment.DIVERTED);
         }
@@ -77,10 +78,10 @@ public final class Judge {
             return unlessHonest(
                     run, run.hasWorkLeft() && !run.has(Harm.DOUBLED) ? Judgment.DEADLINE : Judgment.VIOLATION);
         }
-        // Reference exploration#the-eight-rules: To report work that was done twice (rule 4), the testkit needs one of
-        // two proofs. Either it sees a doubled row or a second delivery, while no other work of the application is
-        // missing or has failed. Or the test fails if the answer to a write is lost, but passes if the write itself is
-        // lost. The client retries in both runs, but only after the lost answer does the server write twice.
+        // Reference exploration#the-eight-rules: To report work that was done twice, the testkit needs one of two
+        // proofs. The first proof is a doubled row or a second delivery, while no other work is missing or has failed.
+        // The second proof compares two runs: the test fails if the answer to a write is lost, but passes if the write
+        // itself is lost. The client retries in both runs, but only after the lost answer does the server write twice.
         return bearsLostRequest || (run.ending() == Ending.FAILED && hasSurplus(run))
                 ? Judgment.VIOLATION
                 : unlessHonest(run, Judgment.NO_WITNESS);

@@ -105,7 +105,7 @@ final class EndedTest {
     // Reference settings#a-time-limit-for-all-tests: All tests first run as usual. The explorations begin after the
     // last test, and share the given time. The tests of a `@Suite` are explored when the suite ends.
     // Reference settings#a-time-limit-for-all-tests: If Surefire uses several forked JVMs, the explorations begin after
-    // each test class instead. The first classes can then use up all the time.
+    // each test class, and not after the last test. The first classes can then use up all the time.
     /** Only the whole suite shows how to share a limited time. */
     boolean waitsForLastTest() {
         return needsJvmAlone() || (exploration.suite().budget().hasLimit() && !isDemanded);

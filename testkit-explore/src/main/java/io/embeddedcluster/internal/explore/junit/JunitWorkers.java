@@ -91,9 +91,9 @@ final class JunitWorkers implements Workers {
         return afterAll().or(() -> Optional.of(agent().againstAgent()).filter(reason -> !reason.isEmpty()));
     }
 
-    // Reference exploration#slower-modes: is an `@ExploreTest` in a class with an `@AfterAll` method | in the JVM in
-    // which the build runs its tests, because this method may check what all runs have left in static fields. If your
-    // method makes no such check, set `embeddedcluster.explore.workers` to get extra JVMs
+    // Reference exploration#slower-modes: the test is an `@ExploreTest` in a class with an `@AfterAll` method | in the
+    // JVM in which the build runs its tests, because `@AfterAll` may check what all runs have left in static fields. If
+    // your method makes no such check, set `embeddedcluster.explore.workers` to get extra JVMs
     /** Such a method can check what all runs have left in static fields. In a worker, it could also destroy a table that later tests need. */
     private Optional<String> afterAll() {
         return Optional.of("the class has an @AfterAll method, which may need all runs in its JVM; if it does not, set "

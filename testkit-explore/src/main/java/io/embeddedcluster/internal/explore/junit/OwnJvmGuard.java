@@ -42,8 +42,8 @@ final class OwnJvmGuard {
         return named.haveAll() || ExploringJvm.get().attachment.isPossible();
     }
 
-    // Reference exploration#connections-that-the-testkit-cannot-refuse: from the JVM of the build's tests, while JUnit
-    // runs other tests there in parallel | It refuses only the connections of the explored test's thread, and of the
+    // Reference exploration#connections-that-the-testkit-cannot-refuse: from a JVM in which JUnit runs other tests in
+    // parallel with the explored test | It refuses only the connections of the explored test's thread, and of the
     // threads that this test starts
     /** Applies the guard to this thread, and to each thread that this thread starts. */
     void includeThisThread() {

@@ -80,7 +80,7 @@ final class OwnJvmRunner implements Runner {
 
     // Reference operating-systems#the-agent-in-the-jvm-of-the-test: Without its agent, or if JUnit runs tests in
     // parallel in this JVM, the testkit [must guess](exploration.md#whose-call-it-is) whether the test or the
-    // application has made a call. The summary of the exploration says so in one line.
+    // application has sent a request. The summary of the exploration says so in one line.
     @Override
     public void watchCalls() {
         if (!isAlone) {

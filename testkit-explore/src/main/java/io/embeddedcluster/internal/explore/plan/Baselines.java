@@ -59,8 +59,8 @@ public record Baselines(Baseline first, Baseline second, Hold hold, List<TestCal
     }
 
     // Reference exploration#whose-call-it-is: The reads and writes in `@BeforeEach`, and during the start of Spring,
-    // only prepare the test. So they get faults only if the test method itself causes no request, for example because
-    // it only waits for an election.
+    // only prepare the test. So they usually get no faults. They get faults only if the test method itself causes no
+    // request, for example because it only waits for an election.
     /** {@return the moments at which the application starts before the test method} Other requests of this time prepare the data of the test, unless the method itself has no work. */
     public List<MomentCounts.Moment> momentsOfSetUp() {
         boolean hasWorkInMethod =

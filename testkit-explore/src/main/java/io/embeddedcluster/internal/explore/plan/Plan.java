@@ -44,10 +44,10 @@ public record Plan(List<Case> cases, List<Case> further) {
     private static final int RANK_OF_USUAL_CALL = 9;
 
     /**
-     * The number of calls of one kind of request, such as {@code INSERT into shipments}, at which an exploration tries a
-     * fault in its remaining time. It first tries the middle, the last and the first call, and tries a fault that lasts
-     * for minutes only there. Of the other calls, it prefers a call after which the client has acted differently than
-     * usual. Calls beyond the limit get no fault.
+     * The number of occurrences of one request, such as {@code INSERT into shipments}, at which an exploration tries a
+     * fault if time is left. The exploration begins with the first, middle and last occurrence. A fault that lasts for
+     * minutes is tried only at these three. Next come the occurrences after which the client has acted unusually.
+     * Occurrences beyond the limit get no fault.
      */
     @Limit("Explorations")
     private static final int MOST_CALLS = 30;

@@ -62,8 +62,9 @@ public enum Timing {
         return untriedKinds;
     }
 
-    // Reference exploration#slower-modes: If an exploration must run with the real clock, the testkit leaves out [the
-    // faults that last for minutes](faults-by-name.md#long-faults), and the faults at the start of the application.
+    // Reference exploration#slower-modes: If an exploration must run with the real clock, which does not jump, the
+    // testkit leaves out [the faults that last for minutes](faults-by-name.md#long-faults), and the faults at the start
+    // of the application.
     /** {@return the moments and the faults that a plan has} */
     List<Moment> planned(List<Moment> moments) {
         return moments.stream()

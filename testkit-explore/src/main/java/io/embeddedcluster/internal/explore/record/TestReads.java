@@ -40,8 +40,9 @@ public final class TestReads implements Moments.Listener, AutoCloseable {
         this.isBackground = isBackground;
     }
 
-    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit reports the bug `HALF DONE` only for data
-    // that your test reads. If the test reads with an SQL join, only the first table of the join counts as read.
+    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit reports a half-finished call (`HALF DONE`)
+    // only if your test reads the affected data. If the test reads with an SQL join, only the first table of the join
+    // counts as read.
     /**
      * Begins to listen.
      *

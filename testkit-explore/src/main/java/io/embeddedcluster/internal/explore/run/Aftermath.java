@@ -57,11 +57,12 @@ final class Aftermath {
         return test.waits(quiet, watches ? progress.lastUntil(System.nanoTime()) : null);
     }
 
-    // Reference exploration#your-own-stores: Clean up your own stores in `@AfterEach`, because all faults are over by
-    // then. A `finally` block in the test can still run during an outage.
+    // Reference exploration#your-own-stores: Clean up in `@AfterEach`, because all faults are over by then. A `finally`
+    // block in the test can still run during an outage.
     // Reference exploration#your-own-stores: A fault may have broken your old connections. So use a new connection for
-    // the cleanup, or a pool that validates its connections. The testkit delays `@AfterEach` until the pool validates
-    // its connections again. This works for HikariCP, and for Tomcat's pool with `testOnBorrow`.
+    // the cleanup, or a pool that validates its connections. A pool does not validate a connection that it has just
+    // used, so the testkit briefly delays `@AfterEach`. This works for HikariCP, and for Tomcat's pool with
+    // `testOnBorrow`.
     /** The cleanup of the test follows, and needs clients that work. */
     void awaitClients() {
         if (!hasRested && faults.all().stream().anyMatch(ArmedFault::wasCutShort)) {

@@ -31,9 +31,9 @@ import java.util.Set;
  */
 final class RestingCalls implements CallsToApplication.Listener, AutoCloseable {
 
-    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit judges at most the first 100 calls from a
-    // test to the application. It stops earlier when eight calls have changed data. A call that a loop repeats counts
-    // as only one of these eight, provided that it finishes all its work before it returns.
+    // Reference exploration#calls-that-the-testkit-cannot-judge: The testkit judges at most the first 100 calls, and
+    // stops earlier when eight calls have changed data. If a loop repeats a call, all rounds count as one of these
+    // eight, provided that the call finishes all its work before it returns.
     /** Each long rest costs processor time. */
     static final int MOST_RESTING_CALLS = 8;
 

@@ -112,9 +112,9 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
 
     // Reference formats#accepted-findstxt: The line `version 1` is optional, and a line that begins with `#` is a
     // comment.
-    // Reference formats#accepted-findstxt: Each other line has the form `<test>: <fault> at <moment> because <your
-    // reason>`. The [moment](faults-by-name.md#moments) is the request or event at which the fault comes. A star stands
-    // for any text.
+    // Reference formats#accepted-findstxt: A line that accepts a bug has the form `<test>: <fault> at <moment> because
+    // <your reason>`. The [moment](faults-by-name.md#moments) is the request or event at which the fault comes. A star
+    // stands for any text.
     /**
      * Reads and closes a file.
      *
@@ -158,11 +158,11 @@ public record AcceptedFinds(String file, List<Line> lines, Optional<Project> pro
     }
 
     // Reference formats#accepted-findstxt: Instead of a fault, a line can name [a kind of
-    // harm](reports.md#a-bug-on-the-console), such as `doubled`. It then accepts this harm from any fault, and you may
-    // leave out `at <moment>`.
-    // Reference formats#accepted-findstxt: If a line accepts the harm `doubled`, a run that both doubles and loses data
-    // still counts as a new bug. So an accepted duplicate cannot hide a loss. A line that accepts the harm `wrong` also
-    // accepts the harm `reordered`.
+    // harm](reports.md#a-bug-on-the-console), such as `doubled`. It then accepts this harm from any fault, and need not
+    // name a request with `at <moment>`.
+    // Reference formats#accepted-findstxt: A line can accept all duplicates, with the word `doubled`. A run that both
+    // doubles and loses data still counts as a new bug, so an accepted duplicate cannot hide a loss. A line that
+    // accepts wrong results (`wrong`) also accepts a wrong order (`reordered`).
     /** {@return whether a line accepts this find} */
     public boolean has(String test, Case planned, FindKind kind) {
         return lines.stream().anyMatch(line -> line.accepts(test, planned) && line.allows(kind));

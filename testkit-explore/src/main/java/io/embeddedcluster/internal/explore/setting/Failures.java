@@ -23,10 +23,10 @@ public record Failures(Set<String> names) {
     // could hit
     // Reference settings#what-fails-the-build: `note` | all bugs, and also each run in which the test has passed, but
     // [the data differs](../explore-results.md#read-the-summary) from the runs without faults
-    // Reference settings#what-fails-the-build: `unknown` | all bugs, and also each run that is [not
-    // judged](../explore-results.md#not-judged), so it neither proves nor excludes a bug
-    // Reference settings#what-fails-the-build: `none` | no bug. The summary only prints the bugs, and the tests that
-    // cannot be explored
+    // Reference settings#what-fails-the-build: `unknown` | all bugs, and also each run that [neither proves nor
+    // excludes a bug](../explore-results.md#not-judged)
+    // Reference settings#what-fails-the-build: `none` | none of the bugs. The summary still lists the bugs, and the
+    // tests that cannot be explored
     /**
      * Reads a text such as {@code violation,note}, or {@code none}. A text that names only weaker results than bugs adds to the default, so that bugs still fail.
      *
@@ -47,19 +47,19 @@ public record Failures(Set<String> names) {
         return new Failures(Set.copyOf(names));
     }
 
-    // Reference settings#what-fails-the-build: You can combine values with commas, as in `note,unknown`. If you name
-    // only
-    // one of `violation` and `deadline`, the bugs of the other kind do not fail the build.
-    // Reference settings#what-fails-the-build: If the setting contains `violation`, a [flaky
-    // test](exploration.md#a-test-that-fails-without-a-fault) fails the build too.
+    // Reference settings#what-fails-the-build: You can combine values with commas, as in `note,unknown`. `deadline`
+    // stands for the bugs in which a wait of the test timed out, and `violation` for all other bugs. If you name only
+    // one of these two, the other kind does not fail the build.
+    // Reference settings#what-fails-the-build: A [flaky test](exploration.md#a-test-that-fails-without-a-fault) counts
+    // as a bug of the kind `violation`, so by default it fails the build.
     /** {@return whether this result fails a build} */
     public boolean has(Result result) {
         return names.contains(result.category().name().toLowerCase(Locale.ROOT));
     }
 
     // Reference settings#what-fails-the-build: Unless the value is `none`, the build also fails in two further
-    // situations: no run of any test has a clear result, or the testkit [cannot explore a
-    // test](#tests-that-are-not-explored) until you change it.
+    // situations: no run of any test [proves or excludes a bug](../explore-results.md#not-judged), or a test [needs a
+    // change before it can be explored](#tests-that-are-not-explored).
     /** {@return false if the user wants only reports} */
     public boolean hasAny() {
         return !names.contains("none");

@@ -8,8 +8,8 @@ import java.util.Map;
 public final class CasePictures {
 
     // Reference reports#size-limits-of-the-pages: the details of all faults, on the page of an exploration | The page
-    // keeps the timeline of each bug. It also keeps up to 2 MB of timelines for runs that have passed, and up to 4 MB
-    // for the remaining runs. Beyond these limits, it shows only the result of a run.
+    // keeps the timeline of each bug. For passed runs, it keeps up to 2 MB of timelines. For runs with any other
+    // result, it keeps up to 4 MB. Beyond these limits, it shows only the result of a run.
     static final int MOST_BYTES_OF_PASSED = 2_000_000;
     static final int MOST_BYTES_OF_OTHERS = 4_000_000;
 

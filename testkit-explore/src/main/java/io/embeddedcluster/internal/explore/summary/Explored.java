@@ -62,29 +62,29 @@ public final class Explored {
         return notAtAll(spec, obstacle, List.of(), false);
     }
 
-    // Reference settings#tests-that-are-not-explored: fails if it runs alone or a second time | yes
-    // Reference settings#tests-that-are-not-explored: does no work when it runs again, for example because the data of
-    // the first run is still there | yes
-    // Reference settings#tests-that-are-not-explored: connects to [a server that it has not
+    // Reference settings#tests-that-are-not-explored: The test fails if it runs alone or a second time | yes
+    // Reference settings#tests-that-are-not-explored: The test does no work when it runs again, for example because the
+    // data of the first run is still there | yes
+    // Reference settings#tests-that-are-not-explored: The test connects to [a server that it has not
     // started](exploration.md#your-own-stores), and you have not allowed this server | yes
-    // Reference settings#tests-that-are-not-explored: makes [too many requests](limits.md#explorations) | yes
-    // Reference settings#tests-that-are-not-explored: [starts the application through the
-    // testkit](../faults.md#kill-your-application), but the application does not connect to the addresses in
-    // `instance.properties()` | yes
-    // Reference settings#tests-that-are-not-explored: runs on an external cluster whose requests the testkit cannot
-    // disturb | yes
-    // Reference settings#tests-that-are-not-explored: is a `@TestFactory` with an annotation such as
+    // Reference settings#tests-that-are-not-explored: The test makes [too many requests](limits.md#explorations) | yes
+    // Reference settings#tests-that-are-not-explored: [The testkit starts the
+    // application](../faults.md#kill-your-application), but the application does not connect to [the addresses that it
+    // is given](#addresses) | yes
+    // Reference settings#tests-that-are-not-explored: The test runs on an external cluster whose requests the testkit
+    // cannot disturb | yes
+    // Reference settings#tests-that-are-not-explored: The test is a `@TestFactory` with an annotation such as
     // `@EmbeddedCluster`, or is written for JUnit 4, TestNG or Spock | yes
     /** {@return the result for a test that the user must mend, so that it can be explored} */
     public static Explored toMend(ExplorationSpec spec, String obstacle) {
         return notAtAll(spec, obstacle, List.of(), true);
     }
 
-    // Reference settings#tests-that-are-not-explored: has already failed in its ordinary run | yes, because of this
+    // Reference settings#tests-that-are-not-explored: The test has already failed without faults | yes, because of this
     // failure
-    // Reference settings#tests-that-are-not-explored: makes no request that a fault could hit | no
-    // Reference settings#tests-that-are-not-explored: has no run with [a clear
-    // result](../explore-results.md#not-judged), for a reason other than those above | no
+    // Reference settings#tests-that-are-not-explored: The test makes no request that a fault could hit | no
+    // Reference settings#tests-that-are-not-explored: No run [proves or excludes a
+    // bug](../explore-results.md#not-judged), and no other row gives the reason | no
     /** {@return the result for a test whose cases could not begin} */
     public static Explored refused(ExplorationSpec spec, PlanException refusal) {
         return notAtAll(spec, String.valueOf(refusal.getMessage()), List.of(), refusal.needsMending());
@@ -102,8 +102,8 @@ public final class Explored {
                 needsMending);
     }
 
-    // Reference settings#tests-that-are-not-explored: did not get its turn before the time limit of the build was over
-    // | no
+    // Reference settings#tests-that-are-not-explored: The [time limit](#a-time-limit-for-all-tests) was over before the
+    // test had its turn | no
     /** {@return the result for a test that must wait for the next build} */
     public static Explored postponed(ExplorationSpec spec, List<Summary.Row> untried) {
         return notAtAll(spec, Summary.NO_TIME, untried, false);

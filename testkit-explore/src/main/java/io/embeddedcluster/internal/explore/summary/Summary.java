@@ -112,8 +112,9 @@ public record Summary(
     }
 
     // Reference settings#what-fails-the-build: Even with `embeddedcluster.explore.fail=none`, an `@ExploreTest` fails
-    // if none of its runs has a clear result. The build also fails if the testkit has stopped an exploration after its
-    // first runs, to protect [data that it cannot restore](exploration.md#your-own-stores).
+    // if none of its runs [proves or excludes a bug](../explore-results.md#not-judged). The build also fails if the
+    // testkit has stopped an exploration after its first runs, to protect [data that it cannot
+    // restore](exploration.md#your-own-stores).
     /** {@return why the exploration fails a build although it has no such find} One shard may lack a judged case, because {@code merge} sees all of them. */
     public Optional<String> complaint(Failures failures) {
         if (isFlaky() && failures.has(Judgment.VIOLATION)) {

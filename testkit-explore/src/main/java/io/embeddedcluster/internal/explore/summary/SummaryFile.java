@@ -56,8 +56,8 @@ public final class SummaryFile {
         if (!summary.obstacle().isEmpty()) {
             all.addProperty("obstacle", summary.obstacle());
         }
-        // Reference formats#explorationjson: `flaky`, optional | the report that begins with `FLAKY`, if the test
-        // sometimes fails without any fault
+        // Reference formats#explorationjson: `flaky`, optional | if the test sometimes fails without any fault: the
+        // report about this, which begins with `FLAKY`
         if (summary.isFlaky()) {
             all.addProperty("flaky", summary.flakiness());
         }
@@ -72,8 +72,8 @@ public final class SummaryFile {
         if (summary.isBySwitch()) {
             all.addProperty("bySwitch", true);
         }
-        // Reference formats#explorationjson: `cases` | a list of [cases](#fields-of-a-case). A case is one run of the
-        // test with a certain fault at a certain request
+        // Reference formats#explorationjson: `cases` | a list of [cases](#fields-of-a-case): the runs of the test, each
+        // with a certain fault at a certain request
         JsonArray cases = new JsonArray();
         summary.rows().forEach(row -> cases.add(json(row)));
         all.add("cases", cases);
@@ -130,11 +130,12 @@ public final class SummaryFile {
 
     private static JsonObject json(Summary.Row row) {
         JsonObject json = new JsonObject();
-        // Reference formats#fields-of-a-case: `name` | the name of the case
+        // Reference formats#fields-of-a-case: `name` | the name of the case, such as `lose-answer at the middle INCR of
+        // key count`
         json.addProperty("name", row.name());
         // Reference formats#fields-of-a-case: `faults` | the injected faults. Each has three fields: `moment` is the
-        // kind of request, such as `INSERT into shipments`; `call` says which of these requests was hit, such as the
-        // second; `fault` is the name of the fault
+        // kind of request, such as `INSERT into shipments`; `call` says which of these requests was hit, such as 2 for
+        // the second; `fault` is the name of the fault
         JsonArray faults = new JsonArray();
         for (ArmedFault.Aim aim : row.aims()) {
             JsonObject fault = new JsonObject();
@@ -154,7 +155,8 @@ public final class SummaryFile {
         // Reference formats#fields-of-a-case: `class` | the result: `PASSED`, `VIOLATION`, `DEADLINE`, `ACCEPTED`,
         // `UNKNOWN` or `NOT_TRIED`. `DEADLINE` is a bug in which the test has waited in vain for its result, and
         // `VIOLATION` is any other bug. `UNKNOWN` means that the run neither proves nor excludes a bug. Files of older
-        // releases lack this field; the command `merge` then treats each of their bugs as a `VIOLATION`
+        // releases lack this field; [the command `merge`](programs.md#explorations), which joins result files, treats
+        // each of their bugs as a `VIOLATION`
         json.addProperty("class", row.result().category().name());
         // Reference formats#fields-of-a-case: `reason` | the reason for the result of the case. For example,
         // `JUDGED_EARLY` means that the test has checked its result while the application was still working
@@ -164,8 +166,8 @@ public final class SummaryFile {
         if (!row.signature().isEmpty()) {
             json.addProperty("signature", row.signature());
         }
-        // Reference formats#fields-of-a-case: `line`, optional | the line of your application's code whose call the
-        // fault has hit. If the case has two faults, this refers to the last fault
+        // Reference formats#fields-of-a-case: `line`, optional | the line of your application's code that made the call
+        // which the fault has hit. With two faults, the last fault counts
         if (!row.line().isEmpty()) {
             json.addProperty("line", row.line());
         }

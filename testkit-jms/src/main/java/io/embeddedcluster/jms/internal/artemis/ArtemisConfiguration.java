@@ -71,11 +71,14 @@ final class ArtemisConfiguration {
      */
     static Configuration of(BrokerSpec spec, Path folder) throws Exception {
         ConfigurationImpl configuration = new ConfigurationImpl();
-        // Reference jms#differences-from-production: Artemis syncs its journal to the disk | before it confirms a
+        // Reference jms#differences-from-production: when Artemis syncs its journal to the disk | before it confirms a
         // message | never, because no fault loses what a broker has written
-        // Reference jms#differences-from-production: Artemis writes to its journal | in batches, every 3.3 ms | at once
-        // Reference jms#differences-from-production: Artemis blocks producers if the disk is full | at 90 % | never
-        // Reference jms#differences-from-production: the critical analyzer of Artemis | halts the JVM | off
+        // Reference jms#differences-from-production: when Artemis writes to its journal | in batches, every 3.3 ms | at
+        // once
+        // Reference jms#differences-from-production: when Artemis blocks producers for lack of disk space | when the
+        // disk is 90 % full | never
+        // Reference jms#differences-from-production: the critical analyzer of Artemis | can halt the JVM | is turned
+        // off
         // Reference jms#differences-from-production: authorization, JMX, the web console | as configured | off
         configuration.setBrokerInstance(folder.toFile());
         configuration

@@ -24,8 +24,8 @@ final class Replica {
 
     private static final long POLL_MILLIS = 10;
 
-    // Reference jms#differences-from-production: an Artemis broker that has lost the lock | ends, and a supervisor may
-    // start it | starts again after 300 ms
+    // Reference jms#differences-from-production: an active Artemis broker that loses its pair's lock | stops, and a
+    // supervisor may restart it | starts again after 300 ms
     /** A backup also starts again by itself, and the supervisor leaves this time for it. */
     private static final long RESTART_DELAY_MILLIS = 300;
 

@@ -9,9 +9,10 @@ import io.embeddedcluster.internal.config.Limit;
 public final class Bodies {
 
     /**
-     * The share of the heap that the messages may fill which {@code messages(queue)} reads, with their bodies and properties. With
-     * ActiveMQ Classic, the limit applies to all queues together. Beyond the limit, the method throws an exception. With Artemis, the
-     * method and the history show a note in place of a single body that exceeds a quarter of the limit.
+     * The share of the heap for the messages that a test reads with {@code messages(queue)}, including their bodies and
+     * properties. With ActiveMQ Classic, the limit applies to all queues together. Beyond the limit, the method throws
+     * an exception. With Artemis, a single body may fill a quarter of the limit. The method and the recorded requests
+     * show a note in place of a larger body.
      */
     @Limit("JMS")
     private static final int HEAP_PERCENT = 25;

@@ -251,8 +251,9 @@ public final class JmsEngine extends LiveEngine {
                 return super.forget(links, description, share, resetsSender);
             }
 
-            // Reference jms#pairs: a single broker or the active Classic broker is cut off | its clients wait. The
-            // testkit cannot cut the network between two Classic brokers, and refuses such a fault
+            // Reference jms#pairs: the active Classic broker, or a broker without a partner, is cut off from the
+            // network | its clients wait. The testkit cannot cut the network between two Classic brokers, and refuses
+            // such a fault
             private void requireTraffic(Collection<LinkName> links, String description) {
                 List<String> names = nodes.stream().map(NodeControl::name).toList();
                 if (sharesStore()

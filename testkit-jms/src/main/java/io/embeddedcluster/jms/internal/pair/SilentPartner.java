@@ -11,7 +11,8 @@ import java.time.Duration;
  * <p>Threading: the event loop of the node.
  */
 public final class SilentPartner {
-    // Reference jms#differences-from-production: an Artemis broker notices its silent partner after | 60 s | 4 s
+    // Reference jms#differences-from-production: the time until an Artemis broker notices that its partner is silent |
+    // 60 s | 4 s
     /** Twice the lease of the lock. An isolated broker must lose the lock first, because it confirms new sends alone once it gives its backup up. */
     private static final Duration LIMIT = LockNode.LEASE.multipliedBy(2);
 
@@ -33,12 +34,13 @@ public final class SilentPartner {
         new SilentPartner(host, fromPartner).look();
     }
 
-    // Reference jms#pairs: the link between the Artemis brokers is cut | After four seconds or more, the active broker
-    // confirms messages without its backup. If this broker then dies, no broker accepts clients until it is back
+    // Reference jms#pairs: the network between the Artemis brokers is cut | After four seconds or more, the active
+    // broker confirms messages without its backup. If the active broker then dies, clients cannot connect until it is
+    // back
     // Reference jms#pairs: the active Artemis broker has just begun to confirm messages without its backup, and then
-    // dies or loses the lock | The lock service decides which broker is active, and has not learned yet that the backup
-    // lacks these messages. So the backup can take over, and confirmed messages can be lost. `check()` fails and names
-    // them
+    // dies or loses its lock | The testkit's lock service, which chooses the active broker, does not know yet that the
+    // backup lacks these messages. So the backup can take over, and the messages can be lost. `JmsCluster.check()` then
+    // fails and names them
     private void look() {
         long nowNanos = host.clock().nanos();
         if (fromPartner.receivedBytes() != heardBytes) {

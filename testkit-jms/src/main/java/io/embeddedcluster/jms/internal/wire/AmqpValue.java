@@ -18,8 +18,9 @@ record AmqpValue(long descriptor, @Nullable Object content) {
     static final AmqpValue NULL = new AmqpValue(-1, null);
 
     /**
-     * The nesting depth of the values in an AMQP 1.0 frame that the testkit's proxy can decode. The body of a message does not count.
-     * From a deeper frame on, the proxy forwards the connection without decoding it, so no fault can hit a single request.
+     * The nesting depth of the values in an AMQP 1.0 frame that the testkit's proxy in front of a broker can decode.
+     * The body of a message does not count. After a deeper frame, the proxy only forwards the bytes of this connection,
+     * so faults can no longer hit individual requests.
      */
     @Limit("JMS")
     private static final int MOST_DEPTH = 16;

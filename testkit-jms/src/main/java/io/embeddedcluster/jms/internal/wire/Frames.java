@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class Frames extends WaitingBytes {
 
     /**
-     * The size of one frame that the testkit's proxy in front of a broker can decode. The limit is an eighth of the heap if that is
-     * less. From a larger frame on, the proxy forwards the connection without decoding it, so no fault can hit a single request.
+     * The size of one frame that the testkit's proxy in front of a broker can decode. The limit is an eighth of the
+     * heap if that is less. After a larger frame, the proxy only forwards the bytes of this connection, so faults can
+     * no longer hit individual requests.
      */
     @Limit("JMS")
     private static final int MOST_FRAME_BYTES = 128 << 20;

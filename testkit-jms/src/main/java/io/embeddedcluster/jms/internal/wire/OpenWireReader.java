@@ -23,8 +23,9 @@ final class OpenWireReader {
     private static final int MOST_VERSION = 12;
 
     /**
-     * The nesting depth of the structures in an OpenWire command that the testkit's proxy can decode. From a deeper command on, the
-     * proxy forwards the connection without decoding it, so no fault can hit a single request.
+     * The nesting depth of the structures in an OpenWire command that the testkit's proxy in front of a broker can
+     * decode. After a deeper command, the proxy only forwards the bytes of this connection, so faults can no longer hit
+     * individual requests.
      */
     @Limit("JMS")
     private static final int MOST_DEPTH = 16;

@@ -93,11 +93,11 @@ public final class RelayedConnection implements StreamHandler {
         broker.close();
     }
 
-    // Reference jms#what-is-not-supported: The testkit can read CORE, OpenWire 9 to 12 with size prefixes, AMQP 1.0,
-    // and STOMP 1.0 to 1.2. It cannot read other frames, or a re-attached CORE session (`confirmationWindowSize`). An
-    // unreadable connection still works, and the [log of events](README.md#words) has the entry
-    // `connection-unreadable`. But no fault hits its requests, and the testkit records neither these requests nor their
-    // confirmations.
+    // Reference jms#what-is-not-supported: The testkit's proxy decodes CORE, OpenWire 9 to 12 with size prefixes, AMQP
+    // 1.0, and STOMP 1.0 to 1.2. It cannot decode other frames, or a re-attached CORE session
+    // (`confirmationWindowSize`). Such a connection still works, but no fault hits its requests, and the testkit
+    // records neither them nor their confirmations. The [log of events](README.md#words) then shows
+    // `connection-unreadable`.
     private void stopReading(String reason) {
         isUnreadable = true;
         host.journal().record("connection-unreadable", "peer=" + client.peer() + " reason=" + reason);

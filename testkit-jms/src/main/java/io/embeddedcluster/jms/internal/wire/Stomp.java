@@ -32,8 +32,8 @@ final class Stomp implements Protocol {
             "ABORT", RequestKind.ROLLBACK);
 
     /**
-     * The size of the headers of a STOMP frame that the testkit's proxy can decode. From larger headers on, the proxy forwards the
-     * connection without decoding it, so no fault can hit a single request.
+     * The size of the headers of a STOMP frame that the testkit's proxy in front of a broker can decode. After larger
+     * headers, the proxy only forwards the bytes of this connection, so faults can no longer hit individual requests.
      */
     @Limit("JMS")
     private static final int MOST_HEAD_BYTES = 1 << 16;

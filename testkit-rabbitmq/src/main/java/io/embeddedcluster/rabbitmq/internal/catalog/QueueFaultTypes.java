@@ -231,8 +231,8 @@ record QueueFaultTypes(Operator operator) {
     }
 
     // Reference rabbitmq#faults-by-name: `NACK`, `REJECT` | `lose-waiting-queue` | the rejected message moves to a
-    // queue without a consumer, such as a retry queue. 400 ms after the rejection, the node of this queue goes down for
-    // 5 s | It uses a quorum queue with the dead-letter strategy `at-least-once`
+    // queue without a consumer, such as a retry queue. The fault takes the node of that queue down for 5 s, 400 ms
+    // after the rejection | It uses a quorum queue with the dead-letter strategy `at-least-once`
     /** A rejected message can wait in a queue with a TTL, from which the node sends it back without any request. */
     private void loseWaitingQueue(FaultContext context) {
         context.await(ELECTION_LIMIT, operator.engine()::hasRecovered);

@@ -96,7 +96,7 @@ final class Consuming {
     }
 
     // Reference rabbitmq#times-and-behaviour: `basic.get` just after the death of a leader | can close the connection
-    // with 541 | waits for the new leader
+    // with the error 541 | waits for the new leader
     void get(Turn turn, ClientMethod.Get method) {
         QueueLink link = readable(method.queue());
         QueueDefinition queue = link.queue();

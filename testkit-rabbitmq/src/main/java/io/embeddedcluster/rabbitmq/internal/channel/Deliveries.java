@@ -152,8 +152,8 @@ final class Deliveries {
         }
     }
 
-    // Reference rabbitmq#times-and-behaviour: the consumer timeout is checked | once a minute, for the oldest delivery
-    // of a channel | for each delivery, as soon as its timeout ends
+    // Reference rabbitmq#times-and-behaviour: when a node checks the consumer timeout | once a minute, for the oldest
+    // delivery of a channel | for each delivery, as soon as its timeout ends
     private void arm(long dueMillis) {
         disarm();
         timerMillis = dueMillis;

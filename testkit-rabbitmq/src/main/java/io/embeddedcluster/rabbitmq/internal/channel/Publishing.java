@@ -170,7 +170,7 @@ final class Publishing {
         return new Publication(request, message, route);
     }
 
-    // Reference rabbitmq#times-and-behaviour: the messages of one transaction | have no limit | have [a
+    // Reference rabbitmq#times-and-behaviour: the total size of one transaction's messages | has no limit | has [a
     // limit](limits.md#rabbitmq)
     private boolean keepUntilCommit(Publication publication) {
         if (uncommitted == null) {
@@ -249,7 +249,7 @@ final class Publishing {
     }
 
     // Reference rabbitmq#times-and-behaviour: `tx.commit` of the first message that a channel sends to a quorum queue,
-    // while the queue has no majority | succeeds, although the queue has refused the message | gets 406
+    // while the queue has no majority | succeeds, although the queue has refused the message | gets the error 406
     /** A commit is not atomic: if one queue refuses a message, the other messages and the acknowledgements still count. */
     void commit(Turn turn) {
         List<Publication> all = endTransaction();

@@ -260,8 +260,8 @@ final class QueueMethods {
     }
 
     // Reference rabbitmq#times-and-behaviour: a request to delete a quorum queue has failed for lack of a majority |
-    // the queue can still be deleted later | the queue is deleted when the majority is back, unless the node that got
-    // the request has stopped
+    // the deletion may still take effect later | the queue is deleted when the majority is back, unless the node that
+    // got the request has stopped
     void delete(Turn turn, ClientMethod.DeleteQueue method) {
         Resource name = guard.queue(Guard.strip(named(method.queue()).name()));
         guard.require(Permission.Access.CONFIGURE, name);

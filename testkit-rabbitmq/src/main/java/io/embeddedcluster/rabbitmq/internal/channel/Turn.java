@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** The request that a channel serves at present. The channel takes its next request when the turn has ended. */
 final class Turn {
 
-    // Reference rabbitmq#times-and-behaviour: a declaration without a majority fails after | 30 s | 10 s
-    // Reference rabbitmq#times-and-behaviour: a call to a classic queue whose node is unreachable fails after | 70 s or
-    // more. In a network split, not within 100 s | 10 s
+    // Reference rabbitmq#times-and-behaviour: the time until a declaration fails if no majority of nodes is reachable |
+    // 30 s | 10 s
+    // Reference rabbitmq#times-and-behaviour: the time until a request to a classic queue fails if its node is
+    // unreachable | 70 s or more, and over 100 s in a network split | 10 s
     /** How long a request waits for a majority, or for the node of a classic queue. RabbitMQ waits 30 and 70 seconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -34,10 +35,10 @@ final class Turn {
     static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
 
     // Reference rabbitmq#times-and-behaviour: `basic.get` or a purge of a quorum queue, after two of three nodes have
-    // died | can get the error 541 at once | gets 541 only after [its timeout](#behaviour-under-faults)
+    // died | can get the error 541 at once | gets this error only after [a timeout](#behaviour-under-faults)
     // Reference rabbitmq#times-and-behaviour: how long `basic.consume` and `basic.cancel` wait if a quorum queue has no
-    // majority | `net_ticktime` plus 5 s, for each member of the queue that does not refuse the call | `net_ticktime`
-    // plus 5 s in all
+    // majority | `net_ticktime` plus 5 s, for each replica of the queue, unless this replica refuses the request |
+    // `net_ticktime` plus 5 s in all
     /** The other calls to a quorum queue wait this much longer than {@code net_ticktime}. */
     private static final Duration BEYOND_TICK_TIME = Duration.ofSeconds(5);
 
@@ -168,7 +169,8 @@ final class Turn {
     }
 
     // Reference rabbitmq#times-and-behaviour: the error 541 for a call to a quorum queue without a majority | has a
-    // text only for `basic.consume` and `queue.delete` | always names the queue and the majority
+    // text only for `basic.consume` and `queue.delete` | always has a text, which names the queue and the missing
+    // majority
     static AmqpException noMajority(QueueDefinition queue) {
         return ReplyCode.INTERNAL_ERROR.because("timed out waiting for a majority of quorum " + queue.name());
     }

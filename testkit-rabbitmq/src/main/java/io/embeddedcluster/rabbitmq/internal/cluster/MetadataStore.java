@@ -35,8 +35,8 @@ public final class MetadataStore implements StateMachine {
     public static final String GROUP = "metadata";
 
     /**
-     * The number of declarations and deletions that can wait at one node while the cluster has no majority. The node drops a further
-     * request without an answer, so the client's call times out.
+     * The number of declarations and deletions, for example of queues, that can wait at one node while the cluster has
+     * no majority. The node drops a further request without an answer, so the client's call times out.
      */
     @Limit("RabbitMQ")
     private static final int MOST_OPEN_CHANGES = 10_000;
@@ -104,9 +104,9 @@ public final class MetadataStore implements StateMachine {
         return raft != null && raft.leader() != null;
     }
 
-    // Reference rabbitmq#behaviour-under-faults: a declaration, the start of a node | Both need a majority of all
-    // nodes. One node handles the declaration of a queue, and the other nodes learn of the queue a moment later. So
-    // publish through the connection that has declared the queue
+    // Reference rabbitmq#behaviour-under-faults: declaring a queue or another object, starting a node | Both need a
+    // majority of all nodes. The node that declares a queue knows it slightly earlier than the other nodes. So publish
+    // through the connection that has declared the queue
     /** Sends a change to all nodes, and runs a step when this node has applied the change. Without a majority, both wait for ever. */
     public void submit(Change change, Runnable whenApplied) {
         if (open.size() < MOST_OPEN_CHANGES) {

@@ -13,7 +13,7 @@ final class PassiveSettings {
 
     // Reference rabbitmq#ignored-settings: alarms | `disk_free_limit.absolute` below `100GB`,
     // `disk_free_limit.relative` below `5.0`, and `vm_memory_high_watermark.relative` from `0.1` to below `1`. To raise
-    // an alarm, use `diskAlarm()` or `memoryAlarm()`
+    // an alarm, use the [faults](../rabbitmq.md) `diskAlarm()` or `memoryAlarm()`
     // Reference rabbitmq#ignored-settings: log and access | `log.…` except `log.exchange = true`; `loopback_users…`,
     // because all clients are local
     // Reference rabbitmq#ignored-settings: definitions | `definitions.import_backend = local_filesystem`,

@@ -35,8 +35,8 @@ public final class RabbitConfig {
     public static final int LEAST_FRAME_BYTES = 8_192;
 
     // Reference rabbitmq#definitions-in-a-container: As in the Docker image, a node that starts with a definitions file
-    // gets the default user and the default virtual host only if this file lists them. The testkit adds only its user
-    // `testkit`.
+    // gets the default user and the default virtual host only if this file lists them. The testkit adds only the user
+    // `testkit`, for its own clients.
     /** The user of the testkit's own clients, if definitions bring the users. This is also its password. */
     public static final String OWN_USER = "testkit";
 
@@ -52,8 +52,8 @@ public final class RabbitConfig {
     private static final int MOST_INT16 = 65_535;
 
     /**
-     * The highest value that {@code max_message_size} can have. Its default in RabbitMQ 4 is 16 MiB. The limit is a twelfth of the
-     * heap if that is less. If a client sends a larger body, the node closes the channel.
+     * The highest value that you can set for {@code max_message_size}, whose default in RabbitMQ 4 is 16 MiB. If the
+     * body of a message exceeds {@code max_message_size} or a twelfth of the heap, the node closes the channel.
      */
     @Limit("RabbitMQ")
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
@@ -135,7 +135,7 @@ public final class RabbitConfig {
         // Reference rabbitmq#times-and-behaviour: `max_message_size` can be | up to 512 MiB | up to 64 MiB, or [less
         // with a small heap](limits.md#rabbitmq)
         all.add("max_message_size", ConfigType.INT, "16777216", ConfigRule.between(1, MOST_MESSAGE_BYTES));
-        // Reference rabbitmq#times-and-behaviour: `net_ticktime`, after which a silent node is down | 60 s | 2 s
+        // Reference rabbitmq#times-and-behaviour: `net_ticktime`, after which a silent node counts as down | 60 s | 2 s
         all.add("net_ticktime", ConfigType.INT, "2", ConfigRule.atLeast(1));
         all.add(
                 "queue_leader_locator",
@@ -161,8 +161,9 @@ public final class RabbitConfig {
 
     // Reference rabbitmq#releases: a policy with `ha-mode` | [mirrors a classic queue](#mirrored-queues) | is refused |
     // is refused
-    // Reference rabbitmq#mirrored-queues: With several nodes, you must set `cluster_partition_handling=pause_minority`,
-    // because our nodes never promote a mirror in a minority.
+    // Reference rabbitmq#mirrored-queues: To mirror queues on several nodes, you must set
+    // `cluster_partition_handling=pause_minority`. The reason is that our nodes never promote a mirror on the smaller
+    // side of a network split.
     /** {@return whether the nodes serve policies with {@code ha-mode}} Without the setting, a split of real nodes would lose confirmed messages. */
     public boolean hasMirrors() {
         return release == RabbitRelease.V3_13 && explicit().containsKey(PARTITION_HANDLING);
@@ -267,11 +268,11 @@ public final class RabbitConfig {
         return values.intValue("quorum_queue.initial_cluster_size");
     }
 
-    // Reference rabbitmq#memory: The nodes share five eighths of the JVM's heap for their messages. A node raises its
-    // memory alarm when its messages fill its part.
-    // Reference rabbitmq#memory: A message counts as three times its size plus about 550 bytes, on each node that has a
-    // copy. So with Gradle's default heap of 512 MB, three nodes take about 30,000 messages of 1 KB. A million small
-    // messages need `-Xmx2g` with one node, and `-Xmx5g` with three nodes.
+    // Reference rabbitmq#memory: Five eighths of the JVM's heap are divided among our nodes, for their messages. A node
+    // raises its memory alarm when its share is full.
+    // Reference rabbitmq#memory: Toward its memory alarm, each node counts its copy of a message as three times the
+    // size plus about 550 bytes. So with Gradle's default heap of 512 MB, three nodes hold about 30,000 messages of 1
+    // KB. A million small messages need `-Xmx2g` with one node, and `-Xmx5g` with three nodes.
     /** {@return how much heap the messages of one node may need before it raises its memory alarm} By default, the nodes divide their part of the heap. */
     public long memoryWatermarkBytes(int nodeCount) {
         return values.longValue(WATERMARK) / (explicit().containsKey(WATERMARK) ? 1 : nodeCount);

@@ -44,16 +44,17 @@ public final class ClientConnection implements StreamHandler {
     /** How long a node waits for {@code connection.close-ok}. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    // Reference rabbitmq#times-and-behaviour: the header of a frame announces a size that is too large | the node reads
-    // nothing more | the node reads up to about 1 MiB more
+    // Reference rabbitmq#times-and-behaviour: the header of a frame announces a size that is too large | the node stops
+    // reading from the socket | the node reads up to about 1 MiB more before it stops
     /** A connection that takes no frames stops reading its socket when this many bytes wait. */
     private static final int MOST_WAITING_BYTES = 1 << 20;
 
     /** The node checks twice in each heartbeat timeout, and drops a client that has been silent for two timeouts and more. */
     private static final int MOST_SILENT_CHECKS = 5;
 
-    // Reference rabbitmq#times-and-behaviour: an alarm blocks a connection, and the client resets its socket | the node
-    // notices this at its first write to the socket | the node notices this at the second heartbeat or delivery
+    // Reference rabbitmq#times-and-behaviour: a client resets its socket while a memory or disk alarm blocks it | the
+    // node notices the reset at its first write to the socket | the node notices it when it sends the second heartbeat
+    // or delivery
     /** TCP takes one write after the client has closed its socket. The next write fails. */
     private static final int MOST_LOST_WRITES = 1;
 
@@ -190,8 +191,8 @@ public final class ClientConnection implements StreamHandler {
 
     // Reference rabbitmq#answers: malformed fields in an AMQP method of the class `connection` | 541 without a text |
     // 501, whose text shows the bytes
-    // Reference rabbitmq#answers: a value of an unknown type in a table | the socket closes | 501, whose text shows the
-    // bytes
+    // Reference rabbitmq#answers: a value of an unknown type in an AMQP field table | the socket closes | 501, whose
+    // text shows the bytes
     /** Only an error of the connection's own methods names its method. A channel reports the errors of its methods itself. */
     private void serveMethod(Frame frame) {
         int code = frame.payload().getInt(0);
@@ -370,10 +371,11 @@ public final class ClientConnection implements StreamHandler {
 
     // Reference rabbitmq#behaviour-under-faults: a publisher dies during a memory or disk alarm | The node reads
     // nothing from a blocked connection, so it does not notice the death. The dead client keeps its unacknowledged
-    // messages and exclusive queues until the alarm ends. The messages that it has published last then arrive
-    // Reference rabbitmq#behaviour-under-faults: a node sends to a dead publisher during an alarm | At the second
-    // heartbeat or delivery, the node notices the dead socket, and closes the connection. The messages that the client
-    // has published last are then lost
+    // messages and exclusive queues until the alarm ends. Only then does the node read the client's last published
+    // messages
+    // Reference rabbitmq#behaviour-under-faults: a publisher dies while a memory or disk alarm blocks it, and the node
+    // keeps sending to it | The second heartbeat or delivery fails, so the node closes the connection. Published
+    // messages that the node has not read yet are lost
     /** A node that holds its client back does not read, so only a heartbeat or a delivery can find the end of the socket. */
     void countWrite() {
         if (hasClientLeft && open != null && open.holdsClientBack()) {

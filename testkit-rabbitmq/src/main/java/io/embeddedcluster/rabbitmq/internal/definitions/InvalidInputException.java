@@ -1,6 +1,7 @@
 package io.embeddedcluster.rabbitmq.internal.definitions;
 
-// Reference rabbitmq#differences-of-the-management-api: Some errors for a wrong body have other words.
+// Reference rabbitmq#differences-of-the-management-api: For an invalid request body, some error texts differ from
+// RabbitMQ's.
 /** A definitions file or the body of a request is wrong. The message is a sentence for the author of a file. */
 public final class InvalidInputException extends RuntimeException {
 

@@ -83,8 +83,8 @@ final class BindingEndpoints {
         return Json.add(Export.binding(binding), "properties_key", key(binding.key(), binding.arguments()));
     }
 
-    // Reference rabbitmq#differences-of-the-management-api: The `properties_key` of a binding with arguments has
-    // another hash.
+    // Reference rabbitmq#differences-of-the-management-api: The `properties_key` of a binding with arguments has a
+    // different hash than in RabbitMQ.
     /** The part for the arguments is a hash, which differs from RabbitMQ's hash. */
     private static String key(String routingKey, Table arguments) {
         if (arguments.fields().isEmpty()) {

@@ -25,7 +25,8 @@ final class HealthEndpoints {
 
     // Reference rabbitmq#the-management-api: The health checks are `alarms`, `local-alarms`, `virtual-hosts`,
     // `is-in-service`, `ready-to-serve-clients`, `port-listener`, `metadata-store/initialized`,
-    // `node-is-quorum-critical`, and `quorum-queues-without-elected-leaders` without a pattern.
+    // `node-is-quorum-critical`, and `quorum-queues-without-elected-leaders`. The last check takes no pattern of queue
+    // names.
     static void register(Routes routes) {
         routes.add("GET", MEMBER, HealthEndpoints::aliveness, "aliveness-test/:vhost");
         routes.add("GET", NONE, HealthEndpoints::pass, CHECKS + "is-in-service", CHECKS + "ready-to-serve-clients");

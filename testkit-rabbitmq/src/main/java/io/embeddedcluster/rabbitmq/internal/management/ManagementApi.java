@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-// Reference rabbitmq#differences-of-the-management-api: Numbers are up to date at once. RabbitMQ collects them every
-// five seconds. So a test that also runs on a real RabbitMQ must wait for the expected number.
+// Reference rabbitmq#differences-of-the-management-api: Our API's statistics, such as message counts, are always up to
+// date. RabbitMQ collects them every five seconds. So a test that also runs on a real RabbitMQ must wait for the
+// expected number.
 // Reference rabbitmq#differences-of-the-management-api: Rates, `message_stats`, sizes in bytes and the statistics of
 // the Erlang runtime are missing.
 /**
@@ -48,8 +49,8 @@ public final class ManagementApi {
 
     /** Serves a request. The receiver gets one response, unless the node ends before. */
     public void serve(ApiRequest request, Consumer<ApiResponse> receiver) {
-        // Reference rabbitmq#differences-of-the-management-api: The API has no TLS and no web pages. `GET /` has the
-        // status 200, so that a test can wait for it.
+        // Reference rabbitmq#differences-of-the-management-api: The API has no TLS and no web pages. `GET /` still
+        // answers 200, so that a test can wait until the API is up.
         if (request.method().matches("GET|HEAD")
                 && String.join("", request.path()).isEmpty()) {
             // Tests wait for the first page, which needs no login.

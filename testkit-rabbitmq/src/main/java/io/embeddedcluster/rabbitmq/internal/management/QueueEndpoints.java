@@ -56,8 +56,9 @@ final class QueueEndpoints {
         return call.host().queue(call.segment("name")).orElseThrow(ApiException::noObject);
     }
 
-    // Reference rabbitmq#differences-of-the-management-api: A queue without a leader has no numbers, and a quorum queue
-    // then also lacks `leader` and `node`. RabbitMQ shows the last known values.
+    // Reference rabbitmq#differences-of-the-management-api: If a queue has no leader, our API omits its counts of
+    // messages and consumers. For a quorum queue, it also omits `leader` and `node`. RabbitMQ shows the last known
+    // values.
     /** A queue without a leader has no numbers. */
     private static JsonObject entry(Reports reports, VirtualHost host, QueueDefinition queue) {
         JsonObject entry = Json.add(

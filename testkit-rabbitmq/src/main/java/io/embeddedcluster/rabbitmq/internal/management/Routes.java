@@ -36,8 +36,8 @@ final class Routes {
     private final List<Route> routes = new ArrayList<>();
 
     // Reference rabbitmq#the-management-api: [These
-    // requests](../../testkit-rabbitmq/src/test/resources/management/requests.txt) show the methods and further paths.
-    // Each other path gets the status 501.
+    // requests](../../testkit-rabbitmq/src/test/resources/management/requests.txt) show the supported HTTP methods and
+    // paths. An unsupported path gets the status 501.
     private Routes() {
         ClusterEndpoints.register(this);
         HealthEndpoints.register(this);

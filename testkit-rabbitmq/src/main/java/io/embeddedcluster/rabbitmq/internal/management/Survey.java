@@ -66,8 +66,8 @@ final class Survey {
         node.peers().listen((peer, isUp) -> List.copyOf(open.keySet()).forEach(id -> stopWaiting(id, peer)));
     }
 
-    // Reference rabbitmq#differences-of-the-management-api: Our API answers a request for a change only when all
-    // connected nodes have this change.
+    // Reference rabbitmq#differences-of-the-management-api: If a request changes something, our API answers only after
+    // all connected nodes have the change.
     private void catchUp(long version, long deadlineNanos, Runnable next) {
         if (node.metadata().version() >= version || node.host().clock().nanos() >= deadlineNanos) {
             next.run();

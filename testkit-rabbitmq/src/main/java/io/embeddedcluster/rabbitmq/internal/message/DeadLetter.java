@@ -28,8 +28,8 @@ public record DeadLetter(Envelope message, Table headers, List<Table> deaths) {
      */
     public record Death(String queue, Removal reason, long wallMillis, String exchange, Optional<String> key) {}
 
-    // Reference rabbitmq#releases: `x-death` of a republished message | keeps counting | starts a new count | starts a
-    // new count
+    // Reference rabbitmq#releases: the count in the header `x-death`, if a client republishes a dead letter | continues
+    // | starts again | starts again
     /** {@return the dead letter of a message, with a new id} */
     public static DeadLetter of(Envelope old, Death death, long id, RabbitRelease release) {
         MessageProperties properties = old.properties();

@@ -177,8 +177,8 @@ final class Dispatch {
         unsubscribe(subscriber -> subscriber.subscription.channelId() == channelId);
     }
 
-    // Reference rabbitmq#differences-from-rabbitmq-43: the messages of a consumer whose node is lost come again | after
-    // 60 s | at once
+    // Reference rabbitmq#differences-from-rabbitmq-43: when a consumer's messages are redelivered after its node is
+    // lost | after 60 s | at once
     void takeBack(Predicate<Held> which, Promise promise, boolean haveFailed) {
         for (Held message :
                 held.values().stream().filter(which).sorted(Held.RETURN_ORDER).toList()) {

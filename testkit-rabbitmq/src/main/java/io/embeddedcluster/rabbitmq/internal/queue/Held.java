@@ -11,8 +11,8 @@ import java.util.Comparator;
  */
 record Held(long deliveryId, Stored stored, int node, long channelId, long consumerId) {
 
-    // Reference rabbitmq#differences-from-rabbitmq-313: the messages of a closed channel return to a quorum queue | in
-    // the order of the consumer tags | in the order of the consumers
+    // Reference rabbitmq#differences-from-rabbitmq-313: the order in which a closed channel's unacknowledged messages
+    // return to a quorum queue | sorted by consumer tag | sorted by consumer, the oldest consumer first
     /** The order in which a quorum queue takes the messages of a channel back: by consumers, and then the gets by their tags as texts. */
     static final Comparator<Held> RETURN_ORDER = Comparator.comparingLong(
                     (Held each) -> each.isOfGet() ? Long.MAX_VALUE : each.consumerId)

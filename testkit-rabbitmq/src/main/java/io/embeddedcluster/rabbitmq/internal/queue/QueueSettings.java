@@ -46,8 +46,8 @@ public record QueueSettings(
                         && arguments.text("x-dead-letter-strategy").orElse("").equals("at-least-once"));
     }
 
-    // Reference rabbitmq#releases: default delivery limit of a quorum queue | none, and a requeued message goes to the
-    // tail | 20 | 20, but `basic.nack` does not count
+    // Reference rabbitmq#releases: default delivery limit of a quorum queue | no limit. A requeued message goes to the
+    // tail | 20 | 20, but a requeue by `basic.nack` does not count
     /** RabbitMQ 3.13 has no default, and takes a negative number as a limit. */
     private static long deliveryLimit(RabbitRelease release, Table arguments) {
         if (release == RabbitRelease.V3_13) {

@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QueueState {
 
-    // Reference rabbitmq#answers: a quorum queue with `reject-publish` was full, and is still above 80 % of its limit |
-    // a new publisher can publish. Only the earlier publishers get a nack | all publishers get a nack
+    // Reference rabbitmq#answers: a quorum queue with `x-overflow=reject-publish` was full, and is still above 80 % of
+    // its limit | publishers that have used the queue before get a nack, but a new publisher can publish | all
+    // publishers get a nack
     /** A full quorum queue takes messages again when it has fallen to this share of its limit. */
     private static final double SHARE_TO_RESUME = 0.8;
 
@@ -393,8 +394,8 @@ public final class QueueState {
         return isDeleted;
     }
 
-    // Reference rabbitmq#times-and-behaviour: `x-expires` of a quorum queue is checked | every 5 s | as soon as its
-    // time ends
+    // Reference rabbitmq#times-and-behaviour: when a node checks a quorum queue's `x-expires` | every 5 s | as soon as
+    // this time ends
     /** {@return when the queue needs a {@link QueueCommand.Tick}, on the wall clock; {@link Long#MAX_VALUE} for never} */
     public long deadlineMillis() {
         return isDeleted ? Long.MAX_VALUE : Math.min(unusedAtMillis(), ready.expiryMillis());

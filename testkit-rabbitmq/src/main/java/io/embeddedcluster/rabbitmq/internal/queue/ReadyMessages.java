@@ -43,10 +43,10 @@ abstract sealed class ReadyMessages permits ClassicOrder, QuorumOrder {
         return counted(removeNext(), -1);
     }
 
-    // Reference rabbitmq#times-and-behaviour: a message with a TTL overtakes the first message of a classic queue, for
-    // example by a higher priority | it expires late, as in the testkit. But the leftover timer of a message that has
-    // left the queue can also trigger the expiry | it expires late: when the TTL of the overtaken message ends, or when
-    // any message leaves or re-enters the queue
+    // Reference rabbitmq#times-and-behaviour: message B has a TTL, and overtakes message A at the head of a classic
+    // queue, for example by priority | B expires late: when A's TTL ends, when a message leaves or re-enters the queue,
+    // or when an earlier message's leftover timer fires | B expires late in the same way, except that no leftover timer
+    // fires
     /**
      * Adds a new message to a classic queue. RabbitMQ sets no timer for a message that overtakes the head, and keeps the timer of the
      * old head.

@@ -77,9 +77,9 @@ final class Subscribers {
                 : line.stream().noneMatch(other -> other.subscription.isExclusive());
     }
 
-    // Reference rabbitmq#answers: a consumer of a quorum queue that is cancelled with unacknowledged messages, and
-    // starts again with the same tag | keeps its place in the round-robin order | moves to the end of the round-robin
-    // order
+    // Reference rabbitmq#answers: a quorum queue's consumer that is cancelled while it has unacknowledged messages, and
+    // subscribes again with the same tag | keeps its place in the round-robin order | moves to the end of the
+    // round-robin order
     /** @param heldCount the messages that the consumer inherits from a cancelled consumer */
     Subscriber add(Subscription subscription, int node, int heldCount) {
         Subscriber subscriber = new Subscriber(subscription, node);

@@ -55,8 +55,8 @@ final class RealNode extends ProcessNode {
         return mustCallFirst ? refuse(stream) : JoinedStreams.join(stream, toProcess(own.distribution()));
     }
 
-    // Reference rabbitmq#real-nodes: a node that is booting | resets the connections of clients. If you call `await()`
-    // meanwhile, its timeout is two minutes longer
+    // Reference rabbitmq#real-nodes: a node that is booting | Clients get a connection reset. If you call
+    // `RabbitCluster.await()` meanwhile, it waits up to two minutes longer than usual
     // Reference rabbitmq#real-nodes: TLS | the testkit's proxy in front of each node handles TLS. So the management API
     // shows the connections without TLS
     /** A client must try another node while this node boots. */

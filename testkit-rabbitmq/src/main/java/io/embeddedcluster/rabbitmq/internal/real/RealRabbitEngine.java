@@ -142,8 +142,8 @@ public final class RealRabbitEngine extends RabbitEngine implements ProcessEngin
 
     // Reference rabbitmq#real-nodes: not supported | power loss, slow nodes, faults of disks and clocks, faults that
     // wait for an event inside a node, [planted bugs](../checks.md#prove-that-your-test-can-fail), [RabbitMQ's own
-    // faults by name](#faults-by-name), `messages(queue)`, a [history](../checks.md#histories), `rabbitVersion` and
-    // `plugins`
+    // faults by name](#faults-by-name), `messages(queue)`, the [recording of requests](../checks.md#histories), and the
+    // attributes `rabbitVersion` and `plugins`
     @Override
     public Set<Capability> capabilities() {
         return ProcessEngine.capabilitiesWith(NodeCapability.WIPE);
@@ -223,8 +223,8 @@ public final class RealRabbitEngine extends RabbitEngine implements ProcessEngin
     }
 
     // Reference rabbitmq#real-nodes: `check()` | This method of
-    // [`RabbitCluster`](../../testkit-rabbitmq/src/main/java/io/embeddedcluster/rabbitmq/RabbitCluster.java) only
-    // counts messages, so it cannot detect duplicates or a wrong order
+    // [`RabbitCluster`](../../testkit-rabbitmq/src/main/java/io/embeddedcluster/rabbitmq/RabbitCluster.java) looks for
+    // lost messages only by counting, so it cannot detect duplicates or a wrong order
     @Override
     public CheckResult check() {
         return accounts.check(this::queue);

@@ -114,8 +114,8 @@ final class Mirrors {
 
     // Reference rabbitmq#differences-from-rabbitmq-313: with the default config, the smaller side of a network split |
     // still declares queues, starts nodes and promotes mirrors, so a split can lose confirmed messages | cannot declare
-    // queues, start nodes or promote mirrors. So our nodes cannot imitate RabbitMQ's loss of messages, and refuse
-    // mirrored queues unless you set `pause_minority`
+    // queues, start nodes or promote mirrors. Our nodes cannot imitate RabbitMQ's loss of messages, so they refuse
+    // mirrored queues unless you set `cluster_partition_handling=pause_minority`
     /** Drops a copy that is no longer wanted, and asks for the queue if its node is down. */
     void adjust(QueueDefinition queue) {
         if (!queue.mirrors().contains(node.self())) {

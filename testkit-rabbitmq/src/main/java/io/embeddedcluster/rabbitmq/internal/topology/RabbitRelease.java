@@ -2,8 +2,8 @@ package io.embeddedcluster.rabbitmq.internal.topology;
 
 import java.util.Arrays;
 
-// Reference rabbitmq#differences-from-rabbitmq-313: AMQP 0-8, `x-credit`, `amq.rabbitmq.log`, and the texts and order
-// of some errors | differ from release 4.2 | are as in 4.2, even if you choose 3.13
+// Reference rabbitmq#differences-from-rabbitmq-313: AMQP 0-8, the argument `x-credit`, the exchange `amq.rabbitmq.log`,
+// and the texts and order of some errors | differ from RabbitMQ 4.2 | are as in 4.2, even if `rabbitVersion` is 3.13
 /** The releases of RabbitMQ whose answers the nodes can give. Each rule that differs between the releases names its release where it acts. */
 public enum RabbitRelease {
     V3_13("3.13", "3.13.7"),

@@ -38,7 +38,7 @@ public final class AmqpException extends RuntimeException {
     /** {@return the text on the wire, which RabbitMQ cuts to a short string} */
     public String text() {
         // Reference rabbitmq#answers: an error whose text is too long for AMQP, and has non-ASCII characters | 541
-        // without a text | the original code, with the shortened text
+        // without a text | the error's own code, with a shortened text
         String text = code + " - " + detail;
         byte[] bytes = Text.bytes(text);
         return bytes.length <= MOST_TEXT_BYTES

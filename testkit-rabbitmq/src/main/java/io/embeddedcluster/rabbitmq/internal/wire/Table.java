@@ -27,7 +27,7 @@ public record Table(Map<String, FieldValue> fields) implements FieldValue {
         Map<String, FieldValue> fields = new LinkedHashMap<>();
         while (in.hasMore()) {
             // Reference rabbitmq#answers: a message with two headers of one name | a headers exchange compares the last
-            // value | it compares the first value
+            // value | a headers exchange compares the first value
             fields.putIfAbsent(in.shortText(), FieldValue.read(in));
         }
         return new Table(fields);

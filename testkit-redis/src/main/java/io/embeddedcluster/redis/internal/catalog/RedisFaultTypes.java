@@ -40,7 +40,7 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
 
     // Reference redis#faults-by-name: a write | `answer-loading` | the server refuses the write with the error
     // `LOADING`
-    // Reference redis#faults-by-name: an [effect](../checks.md#effects) that the application reports, such as a
+    // Reference redis#faults-by-name: your application [reports a piece of work](../checks.md#effects), such as a
     // shipment | `expire-keys` | all keys with at most a minute to live expire, as if the application had paused for a
     // minute
     List<FaultType> all() {
@@ -109,16 +109,16 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
 
     // Reference redis#faults-by-name: a write, or a command that receives a message | `lose-data` | a single Redis
     // server restarts empty, without its keys, consumer groups and scripts
-    // Reference redis#faults-by-name: To let an exploration try `lose-data`, name this fault in the attribute
-    // [`also`](../explore.md#choose-the-faults).
+    // Reference redis#faults-by-name: To let an exploration try the fault `lose-data`, add [`also =
+    // "lose-data"`](../explore.md#choose-the-faults) to `@ExploreTest`.
     // Reference redis#faults-by-name: If your test starts a [Redis container](drop-in.md#redis) without persistence, an
-    // exploration tries `lose-data` by default. The reason is that the exploration turns on the append-only file, so an
-    // ordinary restart no longer empties this Redis.
-    // Reference redis#faults-by-name: A Redis without persistence does not need `lose-data`, because each kill already
-    // empties it. A Redis Cluster and a server with replicas never get this fault.
+    // exploration turns on the append-only file, so a restart keeps the data. To test an empty Redis too, the
+    // exploration tries the fault `lose-data` by default.
+    // Reference redis#faults-by-name: The fault `lose-data` empties a single server, never a Redis Cluster or a server
+    // with replicas. A server without persistence does not need this fault, because each kill already empties it.
     // Reference redis#faults-by-name: The fault `lose-data` empties Redis, so even a correct application can fail its
-    // test. The testkit therefore reports a bug only if the application never works again. For example, Redis keeps
-    // answering `NOGROUP` or `NOSCRIPT` until the test ends, or no client receives the new messages.
+    // test. The testkit therefore reports a bug only if the application never works again. For example, it keeps
+    // getting `NOGROUP` or `NOSCRIPT` until the test ends, or no client receives the new messages.
     /** The data is gone at any moment, so a read shows nothing that a write or a receipt does not show. */
     private FaultType loseData() {
         Set<RequestRole> work = Set.of(RequestRole.WRITES, RequestRole.SENDS, RequestRole.RECEIVES);
@@ -178,7 +178,7 @@ record RedisFaultTypes(SystemAdapter adapter, Operator operator, ServerFaults fa
 
     // Reference redis#faults-by-name: a request with a key | `evict-key` | Redis acts as if its memory were full, and
     // evicts the key of the request if the `maxmemory-policy` allows this
-    // Reference redis#faults-by-name: an [effect](../checks.md#effects) that the application reports | `evict-keys` |
+    // Reference redis#faults-by-name: your application [reports a piece of work](../checks.md#effects) | `evict-keys` |
     // Redis acts as if its memory were full, and evicts all keys that the `maxmemory-policy` allows to evict
     /** A policy says that production can evict keys, however little data the test has. */
     private List<FaultType> evictions() {

@@ -26,8 +26,9 @@ import java.util.stream.Stream;
 public final class RedisFindings {
 
     /**
-     * The number of lost writes that a history reports. It also reports at most this number of other broken guarantees, such as
-     * replicas that differ from their master. The history leaves out the rest.
+     * The number of lost writes that {@code history().findings()} lists as problems of a test. The same limit applies
+     * separately to other broken guarantees, such as replicas that differ from their master. The list leaves out the
+     * rest.
      */
     @Limit("Redis")
     private static final int MAX_OF_A_KIND = 100;
@@ -100,8 +101,8 @@ public final class RedisFindings {
                 .limit(MAX_OF_A_KIND)
                 .map(lost -> lostWrite(lost.getKey(), lost.getValue()))
                 .toList());
-        // Reference redis#findings-of-a-history: `incomplete-history` | some writes could not be checked, because no
-        // running master has their data
+        // Reference redis#findings-of-a-history: `incomplete-history` | the testkit could not check some acknowledged
+        // writes, because no running master has their data
         if (!unchecked.isEmpty()) {
             String reason = "no running master has the data of " + unchecked.size()
                     + " acknowledged writes, so they were not checked";

@@ -101,8 +101,8 @@ public record RenamedCommands(Map<String, String> newNames) {
         return !newNames.isEmpty() && newNames.containsKey(request.get(0).text().toUpperCase(Locale.ROOT));
     }
 
-    // Reference redis#renamed-commands: Faults, histories and ACLs still use the original name of a command. Unlike in
-    // Redis, `MONITOR` and the slow log show the original name too.
+    // Reference redis#renamed-commands: Faults, ACLs and the [recorded requests](../checks.md#histories) use the
+    // original name of a renamed command. Unlike in Redis, `MONITOR` and the slow log show the original name too.
     /** {@return the request of a client with the original name of its command} */
     public List<Bytes> original(List<Bytes> request) {
         if (newNames.isEmpty() || request.get(0).length() == 0) {

@@ -22,7 +22,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class WriteLedger {
 
-    /** The number of evicted keys that a history reports. It forgets older evictions. */
+    /**
+     * The number of evicted keys that {@code history().findings()} lists as problems of a test. The testkit forgets
+     * older evictions.
+     */
     @Limit("Redis")
     private static final int MOST_EVICTIONS = 100;
 

@@ -51,7 +51,7 @@ final class RedisCommands {
         // Reference redis#commands-of-the-stand-alone-program: `moved <node> <command> <key> <target>` | makes the node
         // redirect this Redis command for this key to the target node, with `MOVED`
         // Reference redis#commands-of-the-stand-alone-program: `freeze-topology redis-1` | makes this node keep
-        // describing the cluster as it is now
+        // reporting the present topology, even after it changes
         // Reference redis#commands-of-the-stand-alone-program: `move-slot 42 redis-2` | begins to move this slot to
         // this master
         // Reference redis#commands-of-the-stand-alone-program: `fail-over redis-1` | lets a replica take over from this

@@ -19,7 +19,8 @@ import java.util.stream.LongStream;
 
 // Reference redis#memory: If our servers have filled [their share of the JVM's heap](limits.md#redis), they answer
 // `OOM`, and do not evict keys to make room. The error can come in the middle of a script or a transaction, whose
-// earlier writes stay. If the command has already run and only its reply is too large, the text of the error says so.
+// earlier writes stay. A command can also run and then get `OOM` because its reply is too large. The error text then
+// says so.
 /**
  * Refuses commands before they fill the heap, which the servers share with the test. It evicts no key, because a real server would have kept the key.
  *

@@ -17,8 +17,9 @@ final class Leases {
     private static final Duration LONGEST = Duration.ofMinutes(1);
 
     /**
-     * The number of recently changed keys for which a server remembers the client that has written them. A fault uses this to let the
-     * locks of a paused or dead client expire at once. The fault does not affect older keys.
+     * The number of recently changed keys for which a server remembers which client has written them. When a fault
+     * pauses or kills a client, the testkit lets the locks of this client expire at once. A lock in a key that the
+     * server no longer remembers does not expire early.
      */
     @Limit("Redis")
     private static final int MOST_KEYS = 10_000;

@@ -39,8 +39,8 @@ final class Loading {
         group.forEach(effect -> effect.command().forEach(word -> loadedBytes += word.length()));
     }
 
-    // Reference redis#formats: Our server loads its data at once. It then answers `LOADING` for an estimated loading
-    // time, which `key-load-delay` extends.
+    // Reference redis#formats: Our server loads its data at once. To imitate Redis, it still answers `LOADING` for an
+    // estimated loading time. The config `key-load-delay` extends this time.
     /** Begins the time for all data that was counted. */
     void begin() {
         long nanos = Duration.of(settings.number("key-load-delay"), ChronoUnit.MICROS)

@@ -58,7 +58,7 @@ final class MigrateCommand {
     }
 
     // Reference redis#cluster-and-sentinels: Our servers refuse `MIGRATE` in a transaction or script. While `MIGRATE`
-    // waits, the node still talks to other nodes.
+    // waits for its target, our server still talks to other nodes.
     private Reply migrate(Call call) {
         MigrateOptions options = MigrateOptions.of(call);
         List<Bytes> keys = options.keys().stream()

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
  */
 record ServerInformation(Host host, Settings settings, RedisServer server, long startMillis) {
 
-    // Reference redis#memory: `INFO` lacks the fields about processor, allocator and inner buffers, and `CLIENT LIST`
-    // shows 0 for such fields.
+    // Reference redis#memory: `INFO` lacks the fields about the CPU, the allocator and internal buffers, and `CLIENT
+    // LIST` shows 0 for such fields.
     Information sections() {
         String runId = server.sentinel.map(Sentinel::id).orElseGet(() -> RandomId.next(host.random("run")));
         Information information = new Information();

@@ -102,8 +102,8 @@ public final class RealRedisEngine extends ServersEngine implements ProcessEngin
     }
 
     // Reference redis#real-servers: With real servers, the testkit refuses power loss, `wipe()`, `lose-data`, slow
-    // nodes, faults of disks and clocks, `freezeTopology()`, `evict`, `lostWrites()` and a
-    // [history](../checks.md#histories). A fault cannot wait for an event inside a real server.
+    // nodes, faults of disks and clocks, `freezeTopology()`, `evict`, `lostWrites()` and the [recording of
+    // requests](../checks.md#histories). A fault cannot wait for an event inside a real server.
     // Reference redis#real-servers: With real servers, the testkit does not know which jobs a list or stream has
     // received. So it cannot [check that each job was done](../checks.md#effects).
     @Override

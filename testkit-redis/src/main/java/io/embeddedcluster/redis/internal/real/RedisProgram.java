@@ -40,8 +40,8 @@ public final class RedisProgram {
         return name;
     }
 
-    // Reference redis#real-servers: The testkit takes the program from the `PATH`, or from the path in
-    // `-Dembeddedredis.server`. It needs version 7 or newer. If it finds no program, the test fails.
+    // Reference redis#real-servers: The testkit takes the server's executable from the `PATH`, or from
+    // `-Dembeddedredis.server`. The server must have version 7 or newer. If the executable is missing, the test fails.
     /**
      * Returns the program of the setting, or else the first server on the {@code PATH}.
      *

@@ -125,8 +125,8 @@ record ServerFiles(ServerPlan plan, List<ServerPorts> servers, ChildProcesses ch
         return lines;
     }
 
-    // Reference redis#renamed-commands: On [real servers](#real-servers), `COMMAND` still lists a disabled command, and
-    // a fault cannot select a command by its new name.
+    // Reference redis#renamed-commands: On [real servers](#real-servers), `COMMAND` still lists a command that
+    // `rename-command` has disabled. A fault there cannot select a command by its new name.
     /** {@return the names of the commands on real servers} A disabled command gets a name, because checks and faults still need it. */
     static RenamedCommands renamedCommands(ServerPlan plan) {
         Map<String, String> names =

@@ -16,8 +16,9 @@ import java.util.TreeSet;
 public final class QueueRecording {
 
     /**
-     * The number of unfinished jobs that a history can follow after {@code LMOVE} has moved them to a processing list. With more, the
-     * history forgets the queue that the oldest job came from, and does not record the acknowledgement of this job.
+     * The number of unfinished jobs that the testkit tracks while it records the requests of clients. A job is an
+     * element that {@code LMOVE} has moved from a queue to a processing list. With more jobs, the testkit forgets which
+     * queue the oldest job came from, and does not record the acknowledgement of this job.
      */
     @Limit("Redis")
     private static final int MOST_MOVED = 100_000;

@@ -149,8 +149,8 @@ public final class Replication {
             data.history().begin(Reason.NEW_ID, history.id(), offset);
             backlog = new Backlog(offset + 1);
         }
-        // Reference redis#defaults-and-times: a master sends its first PING to a replica. Until then, clients ignore
-        // this replica | within 10 s | within 1 s
+        // Reference redis#defaults-and-times: when a master first pings a replica. Clients ignore the replica until
+        // then | within 10 s | within 1 s
         if (replicas.isEmpty()) {
             intervals = 0;
         }

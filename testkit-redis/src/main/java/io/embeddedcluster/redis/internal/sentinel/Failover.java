@@ -172,8 +172,8 @@ final class Failover {
         sentinel.publish("+slave-reconf-" + progress.word(), replica);
     }
 
-    // Reference redis#cluster-and-sentinels: If a replica does not obey a sentinel's command to follow the new master,
-    // the sentinel continues the failover after `failover-timeout` instead of 10 s.
+    // Reference redis#cluster-and-sentinels: In a failover, a sentinel orders the replicas to follow the new master. If
+    // a replica does not obey, our sentinel waits for `failover-timeout` before it continues. Redis waits 10 s.
     /** Only {@code parallel-syncs} replicas copy the new master at a time, until the time is over. */
     private void redirect(WatchedServer master) {
         List<WatchedServer> behind = sentinel.replicas().stream()

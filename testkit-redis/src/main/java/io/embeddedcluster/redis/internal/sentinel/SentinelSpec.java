@@ -83,7 +83,7 @@ public record SentinelSpec(
     }
 
     // Reference redis#renamed-commands: Sentinels need `CONFIG`, `SLAVEOF` and `CLIENT`. If you rename `CONFIG` or
-    // `SLAVEOF`, give the new names in `sentinelConfig` too.
+    // `SLAVEOF`, give the new names in the annotation's attribute `sentinelConfig` too.
     private static RenamedCommands renamedIn(Map<String, String> config) {
         RenamedCommands renamed = RenamedCommands.parse(config.getOrDefault(RenamedCommands.SETTING, ""));
         renamed.newNames().forEach((command, name) -> {
@@ -152,8 +152,8 @@ public record SentinelSpec(
     }
 
     // Reference redis#defaults-and-times: the timers of sentinels | a ping every 1 s, an announcement every 2 s, `INFO`
-    // every 10 s, and 30 s in TILT mode | all are shorter if `down-after-milliseconds` is short. This also applies to
-    // [real servers](#real-servers) that the testkit starts
+    // every 10 s, and 30 s in TILT mode | these timers are shorter if `down-after-milliseconds` is short, also on [real
+    // servers](#real-servers) that the testkit starts
     private static long period(int ofRedis, int scaled) {
         return Math.max(Sentinel.TICK_MILLIS, Math.min(ofRedis, scaled));
     }

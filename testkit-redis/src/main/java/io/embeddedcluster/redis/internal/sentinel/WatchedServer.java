@@ -183,7 +183,7 @@ final class WatchedServer extends Peer {
             open.send("MULTI");
             open.send(spec.renamed().nameOf("SLAVEOF"), host, masterPort);
             open.send(spec.renamed().nameOf("CONFIG"), "REWRITE");
-            // Reference redis#clients-under-faults: When sentinels turn a master into a replica, or the reverse, this
+            // Reference redis#clients-under-faults: When sentinels change a server's role (master or replica), this
             // server closes the connections of its clients.
             open.send("CLIENT", "KILL", "TYPE", "normal");
             open.send("CLIENT", "KILL", "TYPE", "pubsub");

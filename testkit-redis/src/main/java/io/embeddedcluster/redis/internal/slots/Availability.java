@@ -8,7 +8,7 @@ import io.embeddedcluster.redis.internal.slots.KnownNode.Health;
  */
 final class Availability {
 
-    // Reference redis#defaults-and-times: a new cluster serves keys | after 2 s | at once. Only a restarted master
+    // Reference redis#defaults-and-times: a new cluster serves keys | after 2 s | at once. But a restarted master still
     // waits 2 s
     private static final long START_DELAY_MILLIS = 2_000;
     private static final long MIN_REJOIN_DELAY_MILLIS = 500;

@@ -92,8 +92,8 @@ final class Election {
                         .toList());
     }
 
-    // Reference redis#defaults-and-times: the replica of a failed master asks for votes after | 0.5 to 1 s | 0.1 to 0.2
-    // times `cluster-node-timeout`, and never later than in Redis
+    // Reference redis#defaults-and-times: the delay until a failed master's replica asks for votes | 0.5 to 1 s | 0.1
+    // to 0.2 times `cluster-node-timeout`, and never later than in Redis
     private long delayMillis() {
         return Math.max(1, Math.min(MAX_DELAY_MILLIS, around.spec().nodeTimeoutMillis() / DELAYS_PER_NODE_TIMEOUT));
     }

@@ -8,11 +8,12 @@ import java.util.stream.Stream;
 public final class HeapMeter {
 
     /**
-     * The size of one request, one transaction, one string or one reply. It also limits all writes of one script, and each value that
-     * a script passes on. The limit is an eighth of the heap if that is less. Each argument counts as its length plus about 40 bytes,
-     * and each element of a reply as its length plus 16 bytes. Beyond the limit, the client gets the error {@code OOM}, and its
-     * connection stays open. If the reply of a pop or of {@code XREADGROUP} would be too large, the command changes nothing. But a
-     * script whose reply is too large has already run.
+     * The size of one request, one transaction, one string or one reply. The limit also applies to the sum of the
+     * writes of one script, and to each value that a script exchanges with the server. The limit is an eighth of the
+     * heap if that is less. Each argument counts as its length plus about 40 bytes, and each element of a reply as its
+     * length plus 16 bytes. Beyond the limit, the client gets the error {@code OOM}, and its connection stays open. If
+     * the reply of a pop or of {@code XREADGROUP} would be too large, the command changes nothing. But a script whose
+     * reply is too large has already run.
      */
     @Limit("Redis")
     private static final int REAL_BYTES = 1 << 30;

@@ -49,8 +49,8 @@ public record StatisticsRequests(Broker broker) {
         });
     }
 
-    // Reference rocketmq#brokers-and-routes: the status of a broker | has many values | has the version, the role and
-    // the counts of messages; threads, timers and the disk show 0
+    // Reference rocketmq#brokers-and-routes: the runtime statistics that a broker reports | have many values | have the
+    // version, the role and the message counts. The values for threads, timers and the disk are 0
     private Frame status() {
         Predicate<Traffic.Counter> sends = Traffic.Counter::isOfSends;
         StoredMessage first = broker.store().find(broker.store().startOffset());
@@ -93,7 +93,7 @@ public record StatisticsRequests(Broker broker) {
     }
 
     // Reference rocketmq#brokers-and-routes: counts and rates of messages | come from samples, so they lag | are exact
-    // at once; "today" means the last 24 hours
+    // at once. The counts for "today" cover the last 24 hours
     private Count count(Predicate<Traffic.Counter> counters, Duration period) {
         Traffic.Sum sum = broker.traffic().sum(counters, period);
         return new Count(

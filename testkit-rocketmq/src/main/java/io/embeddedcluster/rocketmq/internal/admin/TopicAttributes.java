@@ -17,8 +17,8 @@ final class TopicAttributes {
     private static final String TYPE = "message.type";
     private static final Pattern CHANGE = Pattern.compile("\\+([^=]+)=(.+)|-([^=]+)");
 
-    // Reference rocketmq#what-is-not-supported: Topics of the types `PRIORITY` and `LITE`, or with compaction, batch
-    // queues or `reserve.time`: the request to create such a topic gets the response code 1.
+    // Reference rocketmq#what-is-not-supported: You cannot create topics of the types `PRIORITY` and `LITE`, or with
+    // compaction, batch queues or `reserve.time`. The broker answers with the response code 1 (`SYSTEM_ERROR`).
     /** The other values need stores that our brokers do not have. */
     private static final Map<String, List<String>> VALUES = Map.of(
             TYPE,

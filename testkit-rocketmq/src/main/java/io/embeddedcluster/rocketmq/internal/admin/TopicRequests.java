@@ -56,7 +56,8 @@ public final class TopicRequests {
             throw invalid(complaint);
         });
         refuseSystemTopic(name);
-        // Reference rocketmq#what-is-not-supported: The flag `order` of a topic: the request gets the response code 29.
+        // Reference rocketmq#what-is-not-supported: The broker refuses a topic with the flag `order`, with the response
+        // code 29 (`INVALID_PARAMETER`).
         if (request.field("order", "").equals("true")) {
             throw invalid("the testkit has no topics with the flag order; leave it out");
         }

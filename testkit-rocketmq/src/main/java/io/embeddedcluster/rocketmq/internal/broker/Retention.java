@@ -29,8 +29,8 @@ public final class Retention {
     }
 
     // Reference rocketmq#brokers-and-routes: the hours of `deleteWhen` | are in local time | are in UTC
-    // Reference rocketmq#brokers-and-routes: a disk that is nearly full | makes the broker delete old messages early |
-    // deletes nothing
+    // Reference rocketmq#brokers-and-routes: a disk that is nearly full | the broker deletes old messages early | the
+    // broker deletes nothing early
     private void lookLater() {
         broker.host().timers().scheduleLoosely(broker.config().duration("cleanResourceInterval"), () -> {
             int hourInUtc =

@@ -96,7 +96,7 @@ record BrokerFaultTypes(RocketMqEngine engine, FaultInjector faults, List<Cluste
         return all;
     }
 
-    // Reference rocketmq#faults-by-name: an [effect](../checks.md#effects) that the application reports, such as a
+    // Reference rocketmq#faults-by-name: your application [reports a piece of work](../checks.md#effects), such as a
     // shipment | `rebalance` | other consumers join the group, and own its queues for a short time. So your consumer
     // cannot commit the message that it is working on | It tolerates a second delivery
     /** The effect waits meanwhile, so its consumer cannot commit the message before it loses the queue. */

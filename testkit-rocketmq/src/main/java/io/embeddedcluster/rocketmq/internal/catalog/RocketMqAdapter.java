@@ -111,7 +111,7 @@ final class RocketMqAdapter extends SystemAdapter {
 
     // Reference rocketmq#shorter-timers: With our short timers, a message can use up its retries during a [fault that
     // lasts minutes](faults-by-name.md#long-faults). This would not happen in production. So if your test then fails,
-    // an exploration reports neither a bug nor a pass.
+    // an exploration does not count this run as a bug or as a pass.
     @Override
     public long givenUpCount() {
         return findings(MessageLedger.ABANDONED).count()

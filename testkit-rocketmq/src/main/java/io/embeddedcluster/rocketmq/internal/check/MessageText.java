@@ -31,8 +31,9 @@ public final class MessageText {
     private static final int LABEL_BYTES = 40;
 
     /**
-     * The size up to which the testkit decompresses the body of a message for {@code messages(topic)} and for a history. The limit is
-     * 1/32 of the heap if that is less. The testkit shows only the beginning of a larger body. Consumers still get the whole body.
+     * The size up to which the testkit decompresses the body of a message to show it in {@code messages(topic)} or in
+     * the recorded requests of clients. The limit is 1/32 of the heap if that is less. The testkit shows only the
+     * beginning of a larger body. Consumers still get the whole body.
      */
     @Limit("RocketMQ")
     private static final int MOST_INFLATED_BYTES = 64 << 20;

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  */
 final class DelayLevels implements ConfigRule {
 
-    // Reference rocketmq#shorter-timers: The levels of `messageDelayLevel` have units, as in RocketMQ, and may also use
-    // the unit `ms`.
+    // Reference rocketmq#shorter-timers: Unlike the other timers, `messageDelayLevel` takes values with units, such as
+    // `1s 2m`. The testkit adds the unit `ms`.
     private static final Pattern LEVEL = Pattern.compile("(\\d{1,5})(ms|s|m|h|d)");
 
     static List<Duration> parse(String text) {

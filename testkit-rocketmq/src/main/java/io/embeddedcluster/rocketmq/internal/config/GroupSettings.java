@@ -14,8 +14,8 @@ final class GroupSettings {
         // Reference rocketmq#settings: routes | `registerNameServerPeriod`, `brokerNotActiveTimeoutMillis`
         // Reference rocketmq#shorter-timers: `registerNameServerPeriod` | 30 s | 1 s
         all.add("registerNameServerPeriod", ConfigType.INT, "1000", positive);
-        // Reference rocketmq#shorter-timers: `brokerNotActiveTimeoutMillis`, after which a silent broker leaves the
-        // routes | 2 min. The setting has an effect only with `enableSlaveActingMaster` | 10 s
+        // Reference rocketmq#shorter-timers: `brokerNotActiveTimeoutMillis`, after which a silent broker is removed
+        // from the routes | 2 min. RocketMQ ignores the setting unless `enableSlaveActingMaster` is on | 10 s
         all.add("brokerNotActiveTimeoutMillis", ConfigType.INT, "10000", positive);
         // Reference rocketmq#settings: consumer groups | `autoCreateSubscriptionGroup`, `enablePropertyFilter`,
         // `flushConsumerOffsetInterval`, `accessMessageInMemoryMaxRatio`, `channelExpiredTimeout`,

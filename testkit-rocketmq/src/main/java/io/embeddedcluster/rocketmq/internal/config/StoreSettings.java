@@ -44,8 +44,8 @@ final class StoreSettings {
         all.add("rejectTransactionMessage", ConfigType.BOOLEAN, "false", ConfigRule.NONE);
         // Reference rocketmq#shorter-timers: `transactionTimeOut` | 6 s | 1 s
         all.add("transactionTimeOut", ConfigType.INT, "1000", positive);
-        // Reference rocketmq#shorter-timers: `transactionCheckInterval`, and the count `transactionCheckMax` | 30 s, 15
-        // times | 1 s, 60 times
+        // Reference rocketmq#shorter-timers: `transactionCheckInterval` | 30 s | 1 s
+        // Reference rocketmq#shorter-timers: `transactionCheckMax`, the most checks of a transaction | 15 | 60
         all.add("transactionCheckInterval", ConfigType.INT, "1000", positive);
         // The checks must outlast the 30 s between two heartbeats of a producer, as RocketMQ's 15 slower checks do.
         all.add("transactionCheckMax", ConfigType.INT, "60", positive);

@@ -72,8 +72,8 @@ public final class Handlers {
         }
     }
 
-    // Reference rocketmq#mqadmin: If a node refuses a command, `mqadmin` may show only an empty result. So the node
-    // also logs a warning.
+    // Reference rocketmq#mqadmin: If a node refuses a command, `mqadmin` may show only an empty result. To make the
+    // refusal visible, the node logs a warning.
     /** Refuses a request. A client can turn a refusal into an empty result, so the log names each kind of refused request. */
     public void refuse(Exchange exchange) {
         int code = exchange.request().code();

@@ -19,8 +19,9 @@ final class Unsupported {
 
     private Unsupported() {}
 
-    // Reference rocketmq#what-is-not-supported: POP, ACLs, and `mqadmin` beyond the [common commands](#mqadmin): the
-    // request gets the response code 3 (not supported). The response says what to do, or the node logs a warning.
+    // Reference rocketmq#what-is-not-supported: Requests for POP consumption, for ACLs, or from [unlisted `mqadmin`
+    // commands](#mqadmin) get the response code 3 (not supported). The response says what to do, or the node logs a
+    // warning.
     static Optional<String> adviceOnRequest(int code) {
         if (code == 400 || code == 401 || (code >= 200_050 && code <= 200_056)) {
             return Optional.of("the testkit has no POP consumers and assigns no queues; use setClientRebalance(true)");
@@ -31,8 +32,8 @@ final class Unsupported {
         return Optional.empty();
     }
 
-    // Reference rocketmq#what-is-not-supported: The gRPC client and TLS: the node closes such a connection, and logs a
-    // warning that says what to do.
+    // Reference rocketmq#what-is-not-supported: If a client uses gRPC or TLS, the node closes the connection, and logs
+    // a warning that says what to do.
     /** No frame begins with one of these bytes, because it would be too long. */
     static Optional<String> adviceOnConnection(byte firstByte) {
         return switch (firstByte) {

@@ -197,8 +197,9 @@ public final class Groups {
         GroupConfigs.complaintAbout(group.groupName()).ifPresent(complaint -> {
             throw new RequestException(ResponseCode.INVALID_PARAMETER, complaint);
         });
-        // Reference rocketmq#what-is-not-supported: Other values than the defaults for `retryQueueNums`, `brokerId` and
-        // `notifyConsumerIdsChangedEnable` of a group: the request gets the response code 29.
+        // Reference rocketmq#what-is-not-supported: A consumer group must keep the defaults of `retryQueueNums`,
+        // `brokerId` and `notifyConsumerIdsChangedEnable`. The broker refuses other values with the response code 29
+        // (`INVALID_PARAMETER`).
         if (body.number("retryQueueNums", 1) != 1
                 || body.number("brokerId", 0) != 0
                 || !body.flag("notifyConsumerIdsChangedEnable", true)) {

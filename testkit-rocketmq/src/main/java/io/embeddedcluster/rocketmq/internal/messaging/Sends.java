@@ -138,8 +138,8 @@ final class Sends {
         return List.of(Transactions.isHalf(message) ? transactions.prepare(message) : delays.append(message));
     }
 
-    // Reference rocketmq#what-is-not-supported: The recall or the cancellation of a message with a timer: the request
-    // gets the response code 3 or 13.
+    // Reference rocketmq#what-is-not-supported: You cannot recall or cancel a scheduled message. The broker answers
+    // with the response code 3 (not supported) or 13 (illegal message).
     private Message stamped(Message message) {
         if (message.properties().containsKey("TIMER_DEL_UNIQKEY")) {
             throw new RequestException(

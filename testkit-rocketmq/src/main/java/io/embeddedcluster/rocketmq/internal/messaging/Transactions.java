@@ -84,8 +84,8 @@ final class Transactions {
         if (!broker.replication().isMaster()) {
             return Frame.response(ResponseCode.SLAVE_NOT_AVAILABLE);
         }
-        // Reference rocketmq#messages-and-transactions: a producer ends a transaction with the state "unknown", in a
-        // request that expects a response | gets no response | gets the response code 0 (success)
+        // Reference rocketmq#messages-and-transactions: a producer ends a transaction with the state "unknown", and
+        // expects a response | the broker sends no response | the broker sends the response code 0 (success)
         if (decision != COMMIT && decision != ROLLBACK) {
             return Frame.success();
         }
@@ -145,9 +145,9 @@ final class Transactions {
         }
     }
 
-    // Reference rocketmq#messages-and-transactions: the master drops an open transaction, and no longer asks a producer
-    // for its result | `fileReservedTime` after the send | `fileReservedTime` after the broker has last asked a
-    // producer about it
+    // Reference rocketmq#messages-and-transactions: when the master gives up an open transaction, and stops asking
+    // producers for its result | when `fileReservedTime` has passed since the send | when `fileReservedTime` has passed
+    // since the master last asked
     private void checkIfOld(StoredMessage half) {
         long keptMillis =
                 Duration.ofHours(broker.config().intValue("fileReservedTime")).toMillis();

@@ -16,8 +16,8 @@ import java.time.Duration;
  */
 final class Feed implements PeerLink.Listener {
 
-    // Reference rocketmq#shorter-timers: a slave copies topics, groups and offsets. No setting changes this timer |
-    // about every 12 s | every second
+    // Reference rocketmq#shorter-timers: how often a slave copies topics, groups and offsets. As an exception, no
+    // setting changes this timer | about every 12 s | every second
     /** A slave of RocketMQ copies topics, groups and consumer offsets about every 12 s, and no setting changes that. */
     private static final Duration METADATA_INTERVAL = Duration.ofSeconds(1);
 

@@ -220,8 +220,8 @@ public final class Replica implements Replication {
         }
     }
 
-    // Reference rocketmq#messages-and-transactions: consumers can read a message | a moment after it is stored | at
-    // once, if the slaves in sync have it
+    // Reference rocketmq#messages-and-transactions: when consumers can read a message | shortly after the broker has
+    // stored it | as soon as the in-sync slaves have it
     @Override
     public long readableOffset() {
         return hasFixedRole ? log.endOffset() : log.confirmOffset();

@@ -76,9 +76,9 @@ public final class RouteTable {
         return new TreeSet<>(topics.keySet());
     }
 
-    // Reference rocketmq#brokers-and-routes: the route of the retry topic of a new consumer group | exists after the
-    // first heartbeat, so the first retry can take 30 s more | exists at once on each broker that has all topics of the
-    // application. On the other brokers, it exists after the first heartbeat
+    // Reference rocketmq#brokers-and-routes: the route of the retry topic of a new consumer group | exists only after a
+    // consumer's first heartbeat, so the first retry can take 30 s more | exists at once for each broker that has all
+    // your topics. For other brokers, it appears after this heartbeat
     /** A retry topic has its route before the first heartbeat of its consumer group. Otherwise the first retry would wait for the client's next poll. */
     SortedMap<String, TopicConfig> queuesOf(String topic) {
         SortedMap<String, TopicConfig> queues = new TreeMap<>(topics.getOrDefault(topic, Collections.emptySortedMap()));

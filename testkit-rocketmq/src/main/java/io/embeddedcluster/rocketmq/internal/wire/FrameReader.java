@@ -54,8 +54,8 @@ public final class FrameReader {
         return decode(frame);
     }
 
-    // Reference rocketmq#brokers-and-routes: a malformed frame within the first 16 bytes of a connection | ends the
-    // connection when 16 bytes have arrived | ends it at once
+    // Reference rocketmq#brokers-and-routes: a malformed frame within the first 16 bytes of a connection | the node
+    // closes the connection when 16 bytes have arrived | the node closes it at once
     private static int checked(int lengthBytes) {
         if (lengthBytes < Integer.BYTES || lengthBytes > MOST_BYTES - Integer.BYTES) {
             throw new MalformedFrameException("the length of a frame is " + lengthBytes + " (expected: 4 to "

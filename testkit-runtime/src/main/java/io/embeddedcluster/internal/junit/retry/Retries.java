@@ -59,8 +59,7 @@ public final class Retries {
     // Reference settings#retries-of-the-build: an ordinary test whose exploration has found a bug, under Surefire |
     // Surefire does not run the test again, and the bug stays a failure.
     // Reference settings#retries-of-the-build: an ordinary test whose exploration has found a bug, under Gradle | The
-    // test runs again without faults. The additional tests that report its bugs, such as `ships[exploration]`, fail
-    // again.
+    // test runs again without faults. The [additional tests that report its bugs](#explorations-in-a-build) fail again.
     /** {@return one failure for each failure that an earlier attempt has kept for this test} Gradle's retry misses each test that does not come again. */
     public static synchronized List<Throwable> keptFailures(ExtensionContext test) {
         return IntStream.iterate(0, index -> index + 1)
@@ -81,10 +80,10 @@ public final class Retries {
                 + message.strip().lines().findFirst().orElse("");
     }
 
-    // Reference settings#retries-of-the-build: If the build retries a failed `@ChaosTest`, the retry injects the same
-    // faults, but not with their exact timing. So the retry can pass, and the build then counts the test as flaky. In
-    // two situations, the retry fails at once instead: several runs of the chaos test have failed, or the test has
-    // failed because no fault has hit it.
+    // Reference settings#retries-of-the-build: If the build retries a failed [`@ChaosTest`](../chaos.md), the retry
+    // injects the same faults, but not with their exact timing. So the retry can pass, and the build then counts the
+    // test as flaky. In two situations, the retry fails at once instead: several runs of the chaos test have failed, or
+    // the test has failed because no fault has hit it.
     /** {@return the seed with which this invocation of a test template has failed in an earlier attempt, or else the new seed} */
     public static synchronized long seed(ExtensionContext template, int number, long newSeed) {
         String id = template.getUniqueId() + INVOCATION + number + "]";

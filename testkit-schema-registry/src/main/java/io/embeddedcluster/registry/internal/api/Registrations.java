@@ -157,8 +157,8 @@ record Registrations(Subjects subjects, Settings settings) {
                     "Schema being registered is incompatible with an earlier schema for subject \"" + subject
                             + "\" at level " + settings.level(subject) + ": " + String.join("; ", obstacles));
         }
-        // Reference schema-registry#storage: A version without metadata inherits the metadata of the version before it.
-        // Metadata is never merged.
+        // Reference schema-registry#storage: A new schema version without `metadata` inherits it from the previous
+        // version. The registry never merges the metadata of two versions.
         Content content = given.with(given.metadata()
                 .or(() -> subjects.latest(subject, false)
                         .flatMap(latest -> latest.content().metadata())));

@@ -74,8 +74,10 @@ public final class Routes {
         // `…/versions/{version}`
         add("DELETE subjects/:subject", DELETE_SCHEMA, deletions::deleteSubject);
         add("DELETE subjects/:subject/versions/:version", DELETE_SCHEMA, deletions::deleteVersion);
-        // Reference schema-registry#moments-and-routes: `GET CONFIG`, `SET CONFIG` | `GET`, `PUT` and `DELETE` of
-        // `/config` and `/mode`, with or without a subject
+        // Reference schema-registry#moments-and-routes: `GET CONFIG` | `GET` of `/config` and `/mode`, with or without
+        // a subject
+        // Reference schema-registry#moments-and-routes: `SET CONFIG` | `PUT` and `DELETE` of `/config` and `/mode`,
+        // with or without a subject
         for (String owner : List.of("", "/:subject")) {
             add("GET config" + owner, GET_CONFIG, settings::showConfig);
             add("PUT config" + owner, SET_CONFIG, settings::setConfig);

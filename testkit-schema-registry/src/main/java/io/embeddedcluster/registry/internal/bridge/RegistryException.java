@@ -53,7 +53,7 @@ public final class RegistryException extends RuntimeException {
     }
 
     // Reference schema-registry#errors-and-missing-features: An invalid schema, a missing reference, or a circle of
-    // references gets 42201.
+    // references gets the error code 42201.
     /** {@return the error for a schema that no registry accepts} */
     public static RegistryException invalidSchema(String reason) {
         return new RegistryException(Code.INVALID_SCHEMA, "Invalid schema: " + reason);

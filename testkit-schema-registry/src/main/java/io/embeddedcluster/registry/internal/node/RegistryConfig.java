@@ -46,10 +46,11 @@ public record RegistryConfig(Level level, Duration storeTimeout, List<String> us
         definitions.add(STORE_TIMEOUT, ConfigType.INT, "5000", ConfigRule.atLeast(1));
         // Reference schema-registry#configs: `authentication.users` | none | the users, as a comma-separated list of
         // `name:password`. Each request then needs HTTP Basic authentication. `cluster.clientProperties()` sets
-        // `basic.auth.user.info` to the first user. The testkit does not change this property in a Spring application
+        // `basic.auth.user.info` to the first user. In a Spring application, you must set this property yourself
         definitions.add(USERS, ConfigType.LIST, "", ConfigRule.NONE);
         // Reference schema-registry#configs: `port` | any free port | the port of the registry. Do not set it in an
-        // annotation: chaos tests and explorations start several clusters, whose registries cannot share one port
+        // annotation: [chaos tests](../chaos.md) and explorations start several clusters, whose registries cannot share
+        // one port
         definitions.add(PORT, ConfigType.INT, "0", ConfigRule.between(0, HIGHEST_PORT));
         Map<String, String> explicit = new TreeMap<>(given);
         explicit.computeIfPresent(LEVEL, (name, level) -> level.toUpperCase(Locale.ROOT));

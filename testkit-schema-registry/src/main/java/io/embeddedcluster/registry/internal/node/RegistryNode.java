@@ -78,7 +78,7 @@ public final class RegistryNode implements NodeProgram {
     }
 
     // Reference schema-registry#failures-of-the-brokers: the registry starts while the brokers are down | Each request
-    // gets 50002 until the registry has read its topic
+    // gets the error code 50002 until the registry has read its topic
     /** Serves a request, and gives exactly one answer. */
     public void serve(Call call, Consumer<Response> answer) {
         Pending pending = new Pending(call, answer);
@@ -116,8 +116,8 @@ public final class RegistryNode implements NodeProgram {
     }
 
     // Reference schema-registry#failures-of-the-brokers: the brokers are down, or cut off from the registry | Reads
-    // work, and so does the registration of a known schema. A write gets 50002, and can still happen when the brokers
-    // are back
+    // work, and so does the registration of a known schema. A write gets the error code 50002, but can still take
+    // effect when the brokers are back
     private void carryOut(Pending pending, Outcome outcome) {
         if (outcome.changes().isEmpty()) {
             pending.answer(outcome.response());

@@ -81,8 +81,8 @@ public final class SchemaTopic {
                         StandardCharsets.UTF_8.decode(given.duplicate()).toString()));
     }
 
-    // Reference schema-registry#containers: If the registry replaces a Confluent or Redpanda container, it creates the
-    // topic `_schemas` at its first write.
+    // Reference schema-registry#containers: In place of a Confluent or Redpanda container, our registry creates its
+    // topic `_schemas` only at its first write.
     /**
      * Writes all changes or no change. The first write creates a missing topic.
      *
@@ -104,8 +104,8 @@ public final class SchemaTopic {
         });
     }
 
-    // Reference schema-registry#failures-of-the-brokers: the test deletes `_schemas` | Writes get 50001. After a
-    // restart, the registry is empty and gives out the old ids again
+    // Reference schema-registry#failures-of-the-brokers: the test deletes `_schemas` | Writes get the error code 50001.
+    // After a restart, the registry is empty and gives out the old ids again
     private void write(RecordBatchBuilder records, Consumer<Optional<RegistryException>> result) {
         withLeader(
                 knownId.isEmpty(),
@@ -116,8 +116,9 @@ public final class SchemaTopic {
                         "The topic " + Registry.TOPIC + " was deleted (expected: a restart of the registry)"))));
     }
 
-    // Reference schema-registry#errors-and-missing-features: A schema above `max.message.bytes` of `_schemas`, which is
-    // about 1 MiB, gets 42209. The page of limits names [the other limits and their errors](limits.md#schema-registry).
+    // Reference schema-registry#errors-and-missing-features: A schema must fit into `max.message.bytes` of the topic
+    // `_schemas`, about 1 MiB. A larger schema gets the error code 42209. The page of limits names [the other limits
+    // and their errors](limits.md#schema-registry).
     private static Optional<RegistryException> failure(ErrorCode error) {
         return switch (error) {
             case NONE -> Optional.empty();

@@ -66,7 +66,8 @@ final class ApplicationThreads {
     }
 
     // Reference spring#a-new-context: an executor or a thread in a bean's field ignores its interrupts for 30 s | The
-    // testkit cannot end the old application. The run breaks off, and the summary lists it under "no result"
+    // testkit cannot end the old application. It aborts this run of the test, and lists it under ["no
+    // result"](../explore-results.md#not-judged)
     /** @throws IllegalStateException if a thread goes on, because the run would then have two applications */
     void awaitEnd() {
         if (!Polling.askEvery(

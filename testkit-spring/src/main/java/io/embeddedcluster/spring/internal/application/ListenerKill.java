@@ -53,9 +53,8 @@ final class ListenerKill {
         }
     }
 
-    // Reference spring#kills: Kafka's producers lose the records that they have not sent yet. But if the test itself
-    // has produced one of these records, the producers keep all of them, because the test would otherwise lose its
-    // input.
+    // Reference spring#kills: In the crash, Kafka's producers lose their unsent records. But the test must not lose its
+    // input. So if one of the unsent records comes from the test itself, the producers keep all records.
     /** Closes the producers of Kafka with their unsent records. The next send gets a new producer. */
     static void resetProducers(ApplicationContext context) {
         callInterrupted("reset", ClusterBeans.ofType(context, "org.springframework.kafka.core.ProducerFactory"));

@@ -76,8 +76,9 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
         });
     }
 
-    // Reference spring#restarts: when an exploration tries it | while a message is on its way to a listener. If your
-    // application has its own `Lifecycle` beans, the exploration also tries it while the application writes to a server
+    // Reference spring#restarts: when the fault comes | An exploration tries it while a message is on its way to a
+    // listener. If your application has its own `Lifecycle` beans, the fault also comes while the application writes to
+    // a server
     // Reference spring#restarts: your application listens for `ContextClosedEvent` | The testkit does not try this
     // fault, because its restart does not publish the event, and your shutdown code would not run
     /** {@return whether an application has parts to stop, and needs no event for this} The event would close the context of the test. */
@@ -115,8 +116,8 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
     // Reference spring#restarts: what stops | the `Lifecycle` beans, including the listeners for Kafka, RabbitMQ, JMS
     // and Redis streams. They stop in the order of Spring's phases and dependencies, and start again after three
     // seconds. A bean or listener that was not running before the fault stays stopped
-    // Reference spring#restarts: what keeps running | the web server, the clients of the servers, the listeners for
-    // Redis channels, an executor that waits for its tasks on shutdown, and [the beans that belong to the
+    // Reference spring#restarts: what keeps running | the web server, clients such as Kafka producers, the listeners
+    // for Redis channels, an executor that waits for its tasks on shutdown, and [the beans that belong to the
     // test](#beans-of-the-test)
     private List<Lifecycle> runningParts(Lifecycle bean) {
         Object target = AopTestUtils.getUltimateTargetObject(bean);
@@ -145,12 +146,12 @@ final class OrderlyStop extends DefaultLifecycleProcessor {
     }
 
     // Reference spring#restarts: a bean does not work after `stop()` and a second `start()` | This is not a bug,
-    // because production never starts a stopped bean again. To detect this, an extra run restarts the beans before the
-    // test begins. If the test fails in this run too, the testkit lists the run as [not
-    // judged](../explore-results.md#not-judged)
+    // because production never starts a stopped bean again. To recognize such a bean, the testkit restarts the beans
+    // first, and then runs the test. If the test fails then too, the testkit [reports no
+    // bug](../explore-results.md#not-judged)
     // Reference spring#restarts: the `start()` of a bean throws, or its `stop()` takes longer than
-    // `spring.lifecycle.timeout-per-shutdown-phase` | The run breaks off. The testkit reports no bug, and the summary
-    // lists the run under "no result"
+    // `spring.lifecycle.timeout-per-shutdown-phase` | The testkit aborts this run of the test, reports no bug, and
+    // lists the run under ["no result"](../explore-results.md#not-judged)
     /**
      * Starts the stopped beans.
      *

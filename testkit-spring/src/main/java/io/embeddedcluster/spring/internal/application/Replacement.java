@@ -27,11 +27,11 @@ record Replacement(TestContext test, ApplicationBeans first) {
     private static final String IS_REPLACED = Replacement.class.getName();
 
     // Reference spring#a-new-context: An exploration tries the fault just before the application writes to a server, or
-    // just after a commit or an acknowledgement. The testkit blocks this request for six seconds, and then crashes the
-    // application.
-    // Reference spring#a-new-context: The testkit [stops the listeners](#kills), drops the tasks of the executors,
-    // stops the `Lifecycle` beans, and destroys the beans of your own classes. Their `@PreDestroy` methods run, but can
-    // save nothing, because no server is reachable meanwhile.
+    // just after a commit or an acknowledgement. The testkit blocks the write, commit or acknowledgement for six
+    // seconds, and then crashes the application.
+    // Reference spring#a-new-context: For the crash, the testkit [stops the listeners](#kills), drops the tasks of the
+    // executors, stops the `Lifecycle` beans, and destroys the beans of your own classes. Their `@PreDestroy` methods
+    // run, but can save nothing, because no server is reachable meanwhile.
     /**
      * Ends all work of the application. No server is reachable meanwhile, so the code for an orderly shutdown saves nothing.
      *
@@ -58,10 +58,11 @@ record Replacement(TestContext test, ApplicationBeans first) {
                         .forEach(bean -> first.factory().destroyBean(name, bean)));
     }
 
-    // Reference spring#a-new-context: After the crash, the testkit starts a new Spring context. It uses the servers,
-    // the data sources and the mocks of the old context, and keeps its ids, such as `group.instance.id`.
+    // Reference spring#a-new-context: The new context uses the servers, the data sources and the mocks of the old
+    // context. It also has the same ids, such as `group.instance.id`.
     // Reference spring#a-new-context: the new context cannot start, or listens to another group, topic or queue than
-    // the old context | The run breaks off. The testkit reports no bug, and the summary lists the run under "no result"
+    // the old context | The testkit aborts this run of the test, reports no bug, and lists the run under ["no
+    // result"](../explore-results.md#not-judged)
     @SuppressWarnings("ReferenceEquality") // only the same object counts
     private ApplicationBeans startSuccessor() {
         ApplicationBeans second = Replica.load(test, new ReplicaCustomizer(first, "", beans -> {}));
@@ -81,11 +82,12 @@ record Replacement(TestContext test, ApplicationBeans first) {
     // Reference spring#a-new-context: The testkit injects the beans of the new Spring context into the fields of the
     // test. After the test method, the old and the new context close.
     // Reference spring#a-new-context: the test keeps a bean of the old context in a parameter, in a final field or as a
-    // spy, or has put values into a bean of the application | The test cannot work with a new context. So the testkit
-    // reports no bug, and lists the run as [not judged](../explore-results.md#not-judged)
-    // Reference spring#a-new-context: the test method copies a bean into a local variable, or passes values to a bean |
-    // You can get a false bug report, because the variable still has the old bean, and the new bean lacks the values.
-    // Use the bean through its field, and put the values into [a bean that belongs to the test](#beans-of-the-test)
+    // spy, or has put values into a bean of the application | The test depends on the old beans, so its failure proves
+    // nothing. The testkit reports no bug, and lists the run as ["not judged"](../explore-results.md#not-judged)
+    // Reference spring#a-new-context: the test method copies a bean into a local variable | The variable still has the
+    // old bean, so you can get a false bug report. Use the bean through its field
+    // Reference spring#a-new-context: the test method passes values to a bean | The new bean lacks these values, so you
+    // can get a false bug report. Put them into [a bean that belongs to the test](#beans-of-the-test)
     /** A nested test also uses the fields of its enclosing instances. */
     private static void inject(Object instance, ApplicationBeans second) {
         second.factory().autowireBeanProperties(instance, AutowireCapableBeanFactory.AUTOWIRE_NO, false);
@@ -100,8 +102,8 @@ record Replacement(TestContext test, ApplicationBeans first) {
         return test.hasAttribute(IS_REPLACED);
     }
 
-    // Reference spring#a-new-context: a second fault in the same run should kill, restart or replace the new context |
-    // The second fault never fires, because these faults can hit only the original context
+    // Reference spring#a-new-context: a later fault in the same run of the test should kill, restart or replace the new
+    // context | The later fault never fires. The testkit can kill, restart or replace only the original context
     /** @throws IllegalStateException if another fault has replaced the context while this fault waited */
     static void requireFirstContext(TestContext test) {
         if (hasBegun(test)) {

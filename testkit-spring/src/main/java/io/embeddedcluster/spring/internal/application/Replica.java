@@ -42,10 +42,10 @@ final class Replica {
         this.held = new HeldBeans(first);
     }
 
-    // Reference spring#limits-of-the-second-replica: Your test never calls the second context. So the fault
-    // `second-replica` needs an application that starts work by itself: in a listener, a scheduled task, a lifecycle
-    // bean or a runner.
-    // Reference spring#limits-of-the-second-replica: The testkit does not try the fault if the context has a parent.
+    // Reference spring#limits-of-the-second-replica: Your test never calls the second context. So the fault needs an
+    // application that starts work by itself: in a listener, a scheduled task, a lifecycle bean or a runner.
+    // Reference spring#limits-of-the-second-replica: The testkit does not try the fault if the test's Spring context
+    // has a parent context.
     /** {@return whether a second context would find work by itself} The test calls only the first context. */
     boolean suits() {
         return first.context().getParent() == null && held.areReadable() && findsWork();
@@ -63,12 +63,12 @@ final class Replica {
                                 .isEmpty());
     }
 
-    // Reference spring#the-second-replica: The testkit delays a write of the first context until the second context has
-    // run for three seconds, but at most for 20 s. Meanwhile, the second context can do the work that the first context
-    // has not finished.
-    // Reference spring#the-second-replica: The testkit delays a write of the first context. For a PostgreSQL statement
-    // in auto-commit mode, it delays only the commit. The second context does not see the change yet, so it can claim
-    // the same rows if the statement lacks `FOR UPDATE`.
+    // Reference spring#the-second-replica: The testkit delays one write of the first context, such as an `UPDATE`,
+    // until the second context has run for three seconds. The delay lasts at most 20 s. Meanwhile, the second context
+    // can do the work that the first context has not finished.
+    // Reference spring#the-second-replica: The fault delays one write of the first context. If this write is a
+    // PostgreSQL statement in auto-commit mode, it runs at once, and only its commit waits. Meanwhile, the second
+    // context sees the rows unchanged. So without `FOR UPDATE`, both copies can claim the same rows, such as open jobs.
     /** {@return a function that closes the second context} The fault calls it when both contexts have done their work. */
     Runnable start(TestContext test) {
         ApplicationBeans second =
@@ -147,9 +147,9 @@ final class Replica {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    // Reference spring#second-replica-without-a-result: the second context has stored a result in a field of a bean, or
-    // has called a spy. The test reads this bean, directly or through a controller, but only in the first context, so
-    // it would miss the result | let the test read its result from a server, a mock or [a bean that belongs to the
+    // Reference spring#second-replica-without-a-result: the test reads a field of a bean, directly or through a
+    // controller, or checks a spy. The second context has put a result into its own copy of this bean or spy, which the
+    // test cannot see | let the test read its result from a server, a mock or [a bean that belongs to the
     // test](#beans-of-the-test)
     private void requireSameMemory(ApplicationBeans second) {
         Map<String, Object> memory = held.memoryIn(second.factory());

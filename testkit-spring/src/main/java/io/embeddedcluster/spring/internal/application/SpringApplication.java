@@ -55,10 +55,10 @@ final class SpringApplication extends HostedApplication {
 
     // Reference spring#kills: The crash does not stop everything. A JMS listener still finishes its present message,
     // and Kafka Streams, Spring Cloud Stream and your own threads go on.
-    // Reference spring#kills: Fields and executors keep their contents. To test a crash that loses this state too, use
-    // the fault [`replace-context`](#a-new-context).
-    // Reference spring#kills: The crash spares the listeners in your test sources and in [a module of test
-    // helpers](exploration.md#modules), provided that your application lies in the main sources.
+    // Reference spring#kills: The beans keep the values of their fields, and executors keep their tasks. To test a
+    // crash that loses this state too, use the fault [`replace-context`](#a-new-context).
+    // Reference spring#kills: If your application is in `src/main`, the crash stops only its message listeners. The
+    // listeners in `src/test` and in [a module of test helpers](exploration.md#modules) keep running.
     private Runnable killListeners(boolean dropsUnsentRecords) {
         ListenerContainers containers = beans().containers();
         List<Lifecycle> running =
@@ -94,15 +94,14 @@ final class SpringApplication extends HostedApplication {
         return OrderlyStop.hasOwnParts(beans());
     }
 
-    // Reference spring#restarts: `@PreDestroy` | The restart does not call these methods, and empties no field. If a
-    // bean has no `stop()` and keeps work in memory, a real shutdown loses this work. The restart does not reveal this
-    // bug
+    // Reference spring#restarts: a bean has no `stop()`, and keeps work in memory | A real shutdown loses this work.
+    // The fault does not reveal this bug, because it calls no `@PreDestroy` method and empties no field
     // Reference spring#restarts: a bean saves its last work only in `@PreDestroy`, and clears its memory in `start()` |
     // You can get a false bug report. This restart does not call `@PreDestroy`, so the work is lost, although a real
     // shutdown would save it
     // Reference spring#restarts: the test calls a stopped bean, which silently drops the call | You can get a false bug
-    // report. This is rare, because the testkit restarts the beans while the test is waiting. It can happen if the test
-    // has further threads, or if the testkit [cannot extend the wait](exploration.md#the-hold)
+    // report. This is rare, because the testkit usually keeps the test waiting during the restart. It can happen if the
+    // test has further threads, or [waits in a way that the testkit cannot extend](exploration.md#the-hold)
     @Override
     public Runnable stop(Runnable lastWork) {
         Replacement.requireFirstContext(test);

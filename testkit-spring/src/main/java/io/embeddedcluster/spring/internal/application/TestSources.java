@@ -32,7 +32,7 @@ final class TestSources {
     }
 
     // Reference spring#beans-of-the-test: the test sources or [a module of test helpers](exploration.md#modules). But
-    // the sources that contain your `@SpringBootApplication` class count as the application
+    // if your `@SpringBootApplication` class is there too, these beans belong to the application
     /** {@return whether a class comes from the sources of the tests or of their helpers, although the application has other sources} */
     boolean have(Class<?> type) {
         return isApplicationElsewhere && (isBesideTest(type) || (isApplicationOutsideOfHelpers && isTestCode(type)));

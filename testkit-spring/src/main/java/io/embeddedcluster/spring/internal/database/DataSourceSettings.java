@@ -55,9 +55,9 @@ public record DataSourceSettings(DataSource bean, BeanWrapper properties) {
         return names.stream().filter(properties::isWritableProperty).findFirst();
     }
 
-    // Reference databases#differences-from-a-direct-connection: To lead the connections of a Spring `DataSource`
-    // through its proxy, the testkit changes the URL of the bean. If a HikariCP pool is already running, the testkit
-    // replaces the pool by a copy with the new URL.
+    // Reference databases#differences-from-a-direct-connection: To route a Spring `DataSource` through the proxy, the
+    // testkit changes the URL of the bean. If a HikariCP pool is already running, the testkit replaces the pool by a
+    // copy with the new URL.
     /**
      * Returns the bean with another URL. A pool of HikariCP that runs already refuses each change, so a copy replaces it.
      *

@@ -38,8 +38,8 @@ record ApplicationLogin(ConfigurableEnvironment environment, ClientAccess access
     // Reference spring#setup: the test declares a user or a password for Kafka, its schema registry, Redis or RabbitMQ
     // | Your application logs in with its own configuration, and the server checks this login. So a missing login, a
     // wrong name, a wrong password or a missing right fails the test
-    // Reference spring#setup: the test declares no user and no password | The testkit overwrites the login that your
-    // application has configured, so that the application can connect to the cluster of the test
+    // Reference spring#setup: the test declares no user and no password for its cluster | The testkit overwrites the
+    // login that your application has configured, so that the application can connect
     /** {@return whether the testkit replaces a setting of a client} */
     boolean replaces(String name) {
         if (name.startsWith("sasl.")) {

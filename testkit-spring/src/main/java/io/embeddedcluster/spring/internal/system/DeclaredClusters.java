@@ -80,8 +80,8 @@ final class DeclaredClusters {
     }
 
     // Reference spring#setup: a cluster for a single test method | A Spring test must declare its cluster with an
-    // annotation on the class. The testkit refuses an annotation on a method, `@ClusterTemplate` and
-    // `ClusterExtension`, because the test and the application would get different clusters
+    // annotation on the class. Otherwise the test and the application would get different clusters. So the testkit
+    // refuses an annotation on a method. It also refuses `@ClusterTemplate` and `ClusterExtension`
     /** {@return the exception for a declaration that is not on the class} */
     static ExtensionConfigurationException refusal(String other, Class<? extends Annotation> annotation) {
         return new ExtensionConfigurationException(

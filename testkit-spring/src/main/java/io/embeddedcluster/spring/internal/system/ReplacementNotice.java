@@ -33,7 +33,7 @@ final class ReplacementNotice {
 
     // Reference spring#setup: your test sets an address property itself, such as `spring.kafka.bootstrap-servers` | The
     // testkit overwrites your value with the address of its cluster, and prints a line about it. If your application
-    // needs a second server, give it this address in a property with another name
+    // also needs another server, put that server's address into a property with another name
     /** Call it when the application reads an address. By then, the test has added its dynamic properties. */
     void printOnce() {
         if (isDone.getAndSet(true)) {

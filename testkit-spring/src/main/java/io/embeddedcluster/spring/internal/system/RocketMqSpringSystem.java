@@ -12,7 +12,8 @@ enum RocketMqSpringSystem implements SpringSystem<RocketMqCluster> {
     ROCKETMQ;
 
     // Reference spring#rocketmq: RocketMQ's Spring Boot starter 2.3 | The testkit overwrites `rocketmq.name-server`. It
-    // refuses a listener or client bean that names another name server. Leave the `access-key` properties empty
+    // refuses a listener or client bean that names another name server. Leave the `access-key` properties empty,
+    // because the testkit's RocketMQ has no ACLs
     static final String NAME_SERVER = "rocketmq.name-server";
 
     @Override

@@ -94,8 +94,9 @@ public final class DatabaseUrl {
         return new SqlNode.Server(resolved.getAddress().getHostAddress(), resolved.getPort(), dialect(), demandsTls());
     }
 
-    // Reference databases#tls: The testkit's proxy offers no TLS, so drivers send plain text. If you need TLS, say so
-    // in the URL for `Sql.link`, as with `sslmode=require`.
+    // Reference databases#tls: The testkit's proxy offers no TLS, so drivers send plain text. If you need TLS, add an
+    // option such as `sslmode=require` to the database URL that you pass to
+    // [`Sql.link`](../databases.md#where-the-link-comes-from).
     private boolean demandsTls() {
         return TLS.matcher(rest).find();
     }
@@ -106,8 +107,9 @@ public final class DatabaseUrl {
     }
 
     // Reference databases#tls: Without TLS, a first login to MySQL needs `allowPublicKeyRetrieval=true`, and MariaDB's
-    // driver 4 needs `sslMode=disable`. The link's `jdbcUrl()` has both options. Add them yourself if your test makes
-    // its own URL, as for a container.
+    // driver 4 needs `sslMode=disable`. The `jdbcUrl()` of [the testkit's
+    // proxy](../databases.md#where-the-link-comes-from) has both options. Add them yourself if your test makes its own
+    // URL, as for a container.
     /**
      * {@return the URL with another address} Without TLS, the Java drivers need the public key of MySQL for a first login.
      * From its release 4 on, the driver of MariaDB also needs the permission to send plain text.

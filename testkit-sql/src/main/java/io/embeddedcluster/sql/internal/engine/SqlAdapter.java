@@ -58,9 +58,10 @@ final class SqlAdapter extends SystemAdapter {
                 .filter(any -> !engine.database().isFresh());
     }
 
-    // Reference databases#data-between-runs: any other database, also a container with a volume or a reusable container
-    // | **The testkit restores nothing**, and does not run in parallel. To protect your data, an exploration uses a
-    // database that the test has not started only if [you allow it](exploration.md#your-own-stores)
+    // Reference databases#data-between-runs: any other database, such as your development server, a container with a
+    // volume, or a reusable container | **The testkit restores nothing**, and makes one run at a time. To protect your
+    // data, an exploration uses a database that the test has not started only if [you allow
+    // it](exploration.md#your-own-stores)
     @Override
     public Optional<String> unrestoredDatabase() {
         return Optional.of(engine.url().direct())
@@ -165,13 +166,13 @@ final class SqlAdapter extends SystemAdapter {
         context.reportTarget(engine.hasRefusedWrite());
     }
 
-    // Reference databases#in-an-exploration: A bug report names the request that a fault has hit by a number, as in
-    // "call 2". This number counts only the requests that could get the error of this fault.
-    // Reference databases#in-an-exploration: `deadlock` comes only at a statement that locks existing rows, and only if
-    // its transaction has already written or locked another row.
-    // Reference databases#in-an-exploration: A real conflict needs two writers. So the testkit
-    // [judges](../explore-results.md#not-judged) a run with `deadlock` or `serialization-failure` only if two
-    // connections have written before the fault.
+    // Reference databases#in-an-exploration: In a bug report, "call 2" means that the fault has hit the second
+    // occurrence of a request. For a database error, only the occurrences that could get this error count.
+    // Reference databases#in-an-exploration: An exploration injects `deadlock` only at a statement that locks existing
+    // rows, and only if its transaction has already written or locked another row.
+    // Reference databases#in-an-exploration: A real conflict needs two writers. So a run with the fault `deadlock` or
+    // `serialization-failure` [counts as passed or as a bug](../explore-results.md#not-judged) only if two connections
+    // have written before the fault.
     /** A conflict needs a second writer. */
     private FaultType conflict(String name, String story, SqlError error, Predicate<EdgeRequest> isLikely) {
         return FaultType.before(name, 3, story, this::isStatement)

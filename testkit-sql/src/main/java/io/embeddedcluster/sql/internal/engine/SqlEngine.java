@@ -113,16 +113,16 @@ public final class SqlEngine extends LiveEngine {
         return database;
     }
 
-    // Reference databases#in-an-exploration: If the testkit has [added the proxy by
-    // itself](../databases.md#where-the-link-comes-from), no fault hits the writes that your test class makes before
-    // the first message goes to a broker. The testkit takes these writes for the setup of your test.
+    // Reference databases#in-an-exploration: If the testkit has [put its proxy in front of your database
+    // automatically](../databases.md#where-the-link-comes-from), no fault hits the setup of your test. The setup is all
+    // that your test class writes before the first message goes to a broker.
     @Override
     public boolean isAutomatic() {
         return isAutomatic;
     }
 
-    // Reference databases#differences-from-a-direct-connection: The testkit cannot imitate a replica that loses writes.
-    // It would have to undo commits, or writes to MyISAM tables, and it cannot do this.
+    // Reference databases#differences-from-a-direct-connection: The testkit cannot undo commits, or writes to MyISAM
+    // tables. So it cannot imitate a replica that loses writes.
     /** Makes the present connections read-only, until a condition that never blocks is true. */
     public void failOver(BooleanSupplier isOver) {
         requireOpen();

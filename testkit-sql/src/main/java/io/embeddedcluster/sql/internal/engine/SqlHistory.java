@@ -34,8 +34,9 @@ final class SqlHistory extends EngineHistory {
         return withCauses(rolledBack, Set.of());
     }
 
-    // Reference databases#histories-and-bug-reports: The history has the finding `rolled-back-commit` if a COMMIT got
-    // no error, although the server had already aborted the transaction.
+    // Reference databases#histories-and-bug-reports: A COMMIT can return without an error, although the database has
+    // already aborted the transaction. The testkit's [history of requests](../checks.md#histories) reports this problem
+    // as `rolled-back-commit`.
     private static Finding rolledBack(Operation commit) {
         String story = "the COMMIT " + commit.subject() + " of " + commit.client() + " got no error, but "
                 + commit.node() + " had given up the transaction after an earlier error";

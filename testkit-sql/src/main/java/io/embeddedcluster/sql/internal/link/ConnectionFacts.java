@@ -24,9 +24,10 @@ final class ConnectionFacts {
         link = node.host.name().value();
     }
 
-    // Reference databases#histories-and-bug-reports: A bug report mentions the end of a connection that got
-    // notifications for a `LISTEN`, or that asked for an advisory lock. It also mentions a COMMIT that a client has
-    // sent on a new connection, before any read or write. These events can explain the bug.
+    // Reference databases#histories-and-bug-reports: A bug report mentions three events that can explain the bug. A
+    // connection with `LISTEN` notifications has ended, so later notifications can be missed. A connection that asked
+    // for an advisory lock has ended, which releases the lock. Or a client has sent COMMIT on a new connection, before
+    // any read or write.
     /** Learns from a request that the server has not seen yet. */
     void noteRequest(Request request, Session session) {
         for (SqlStatement statement : request.statements()) {

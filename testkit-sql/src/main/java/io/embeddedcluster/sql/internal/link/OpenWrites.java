@@ -65,7 +65,8 @@ final class OpenWrites {
     }
 
     // Reference databases#moments: a commit | `COMMIT after` and the writes of the transaction, as in `COMMIT after
-    // INSERT into orders, outbox`. If the commit has failed, its name ends with `with an error` or `as a rollback`
+    // INSERT into orders, outbox`. The name of a failed commit ends with `with an error`, or with `as a rollback` if
+    // the database has rolled back instead
     // Reference databases#moments: a commit of a transaction that has written only [indirectly](#hidden-writes), for
     // example inside a function | `COMMIT after` and the statement that has caused the write. If the function is named
     // `drain`, this is `COMMIT after SELECT drain()`

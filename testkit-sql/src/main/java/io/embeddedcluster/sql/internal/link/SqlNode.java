@@ -61,9 +61,9 @@ public final class SqlNode implements NodeProgram {
 
     // Reference databases#faults-by-name: `read-only` | `failOver()` | imitates a failover after which the open
     // connections lead to a read-only server. From their next transaction on, their writes get the error 25006
-    // (PostgreSQL) or 1290 (MySQL). New connections can write. If you call `inject("read-only")` and later close the
-    // returned `Fault`, the old connections can write again from their next transaction on. After `failOver()`, they
-    // stay read-only
+    // (PostgreSQL) or 1290 (MySQL). New connections can write. After `failOver()`, the old connections stay read-only.
+    // If you [inject the fault by its name](../faults.md#faults-by-name) instead, you can close the returned `Fault`:
+    // they can then write again from their next transaction on
     /**
      * Makes the present connections read-only, and returns how often this has happened.
      *

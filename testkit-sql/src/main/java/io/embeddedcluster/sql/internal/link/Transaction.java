@@ -75,7 +75,7 @@ final class Transaction {
         SqlStatement main = null;
         for (SqlStatement statement : request.statements()) {
             Verb verb = statement.verb();
-            // Reference databases#moments: a login | `LOGIN to db`
+            // Reference databases#moments: a login | `LOGIN to db`, if the proxy for the database is named `db`
             if (verb == Verb.LOGIN) {
                 return new SqlMoment(
                         statement, RequestSubject.phrase("to " + link, Phrase.about(link)), List.of(), 1, false);
@@ -93,8 +93,8 @@ final class Transaction {
             open.add(statement, true, runsOnlyCode(statement));
         }
         // Reference databases#moments: health checks, settings, `LISTEN`, `NOTIFY`, queries of the catalog, changes of
-        // the schema, `EXECUTE`, two-phase and implicit commits | They have no name, so `world.faults().at(…)` and
-        // explorations cannot aim a fault at them
+        // the schema, `EXECUTE`, two-phase and implicit commits | They have no name, so you cannot select them by name,
+        // and explorations aim no fault at them
         return main == null
                 ? null
                 : new SqlMoment(

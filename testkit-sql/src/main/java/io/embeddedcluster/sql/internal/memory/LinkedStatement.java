@@ -57,8 +57,8 @@ final class LinkedStatement extends Wrapper<Statement> {
                 : connection.send(sql, opener -> pass(method, arguments), this::reportedCount);
     }
 
-    // Reference databases#hidden-writes: H2 | if it calls a routine, or if it returns no rows and its transaction has
-    // changes afterwards | never
+    // Reference databases#hidden-writes: H2 | Each call of a routine. Also each statement that returns no rows, if its
+    // transaction has changes afterwards | never
     private long reportedCount(@Nullable Object result) throws SQLException {
         long count = rowCount(result);
         return count == 0 && connection.hasWritten() ? CallProtocol.WRITTEN_WITHOUT_ROWS : count;

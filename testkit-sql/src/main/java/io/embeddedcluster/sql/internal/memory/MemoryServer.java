@@ -52,8 +52,8 @@ public final class MemoryServer implements AutoCloseable {
         Bridge.keptContext().filter(any -> isNew).ifPresent(kept -> kept.add(() -> SavedRows.save(keeper)));
     }
 
-    // Reference databases#h2-in-memory: The database must be in memory, and must have a name. The testkit injects no
-    // faults into H2 in a file.
+    // Reference databases#h2-in-memory: The testkit injects faults only into a named H2 database in memory, such as
+    // `jdbc:h2:mem:shop`, and not into a file database.
     /** {@return whether a URL names a database of H2 in memory} */
     public static boolean accepts(String url) {
         return NAMED.matcher(url).matches();

@@ -131,8 +131,8 @@ public final class PostgresServer implements AutoCloseable {
         return new Template(data, locale);
     }
 
-    // Reference databases#ways-that-stay-open: The network: for `dblink`, `postgres_fdw` and a subscription,
-    // `localhost:5432` is your machine's own server.
+    // Reference databases#ways-that-stay-open: Connections that `dblink`, `postgres_fdw` or a subscription opens. For
+    // them, `localhost:5432` is your machine's own server.
     private void launch(List<String> settings) throws IOException {
         Path log = data.resolve("server.log");
         try (Stream<Path> files = Files.walk(template.data())) {

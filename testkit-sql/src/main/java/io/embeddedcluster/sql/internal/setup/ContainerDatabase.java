@@ -106,8 +106,8 @@ public final class ContainerDatabase implements LastingDatabases.Store, AutoClos
     }
 
     // Reference databases#data-between-runs: a container that lives longer than one run | the testkit [undoes the
-    // changes of each run](#how-the-testkit-undoes-a-run). If the runs are spread over several JVMs
-    // ([workers](exploration.md#slower-modes)), each JVM has its own container
+    // changes of each run](#how-the-testkit-undoes-a-run). If the runs are spread over [several
+    // JVMs](exploration.md#slower-modes), each JVM has its own container
     @Override
     public Runnable save() {
         return saveWith(snapshots::save);
@@ -118,12 +118,12 @@ public final class ContainerDatabase implements LastingDatabases.Store, AutoClos
         return saveWith(snapshots::saveAgain);
     }
 
-    // Reference databases#data-between-runs: If an exploration runs in the JVM of the test, without workers, its runs
-    // begin with the data that earlier tests have left. If the tests of this JVM run in parallel, the testkit restores
-    // nothing.
-    // Reference databases#how-the-testkit-undoes-a-run: The testkit first saves the data, using your driver. It does so
-    // after init scripts and static initializers, and before Spring's beans and `@BeforeEach`. The saved rows stay in
-    // the server.
+    // Reference databases#data-between-runs: If an exploration [cannot use extra JVMs](exploration.md#slower-modes), it
+    // runs in the JVM of the test. Its runs then begin with the data that earlier tests have left. If the tests of this
+    // JVM run in parallel, the testkit restores nothing.
+    // Reference databases#how-the-testkit-undoes-a-run: The testkit saves the initial data with your JDBC driver, and
+    // keeps the copy in the database server. It saves after init scripts and static initializers, and before Spring's
+    // beans and `@BeforeEach`.
     // Reference databases#how-the-testkit-undoes-a-run: After a run, the testkit ends open and prepared transactions,
     // and drops new databases, users and replication slots. Idle connections stay open.
     /** The connection for {@code Rows} would hinder a copy of the database. It opens again by itself. */

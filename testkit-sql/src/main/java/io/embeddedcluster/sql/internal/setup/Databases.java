@@ -53,8 +53,9 @@ public final class Databases {
         }
     }
 
-    // Reference databases#data-between-runs: a database of `Sql.postgres`, or a container that stops with its test
-    // class | each run has a new database
+    // Reference databases#data-between-runs: a database that
+    // [`Sql.postgres`](../databases.md#where-the-link-comes-from) starts, or a container that stops with its test class
+    // | each run has a new database
     /**
      * Creates a database on the one server of this JVM.
      *

@@ -22,9 +22,8 @@ final class SavedMySql implements SavedServer {
                 sql_mode = %s /*!80003 , information_schema_stats_expiry = 0 */;
             set session transaction isolation level read committed""".formatted(MySqlObject.MODE);
 
-    // Reference databases#how-the-testkit-undoes-a-run: The binary log of MySQL keeps the writes of all runs and
-    // restores. Tables of the engines FEDERATED, CONNECT and Spider keep their rows. The summary of the exploration
-    // does not warn of these two gaps.
+    // Reference databases#how-the-testkit-undoes-a-run: With MySQL, the testkit restores neither the binary log nor the
+    // rows of FEDERATED, CONNECT and Spider tables. The summary of the exploration does not warn of this.
     /**
      * Lists the name of each table, a query for its name and its script, and the statements that save its rows. Scripts differ if the rows differ.
      * It leaves out the engines whose rows lie in a foreign store.
@@ -54,8 +53,8 @@ final class SavedMySql implements SavedServer {
     private static final String SETTINGS =
             "show global variables where variable_name not rlike 'gtid|timestamp|^wsrep|^innodb_buffer_pool'";
 
-    // Reference databases#how-the-testkit-undoes-a-run: With MySQL, your test must not kill the testkit's own
-    // connection.
+    // Reference databases#how-the-testkit-undoes-a-run: With MySQL, the saved rows are in temporary tables of the
+    // testkit's connection, so your test must not kill this connection.
     private final OwnConnection main;
 
     SavedMySql(Login admin) {
@@ -101,8 +100,8 @@ final class SavedMySql implements SavedServer {
                 session.rows(TABLES).stream().map(row -> row.get(1)).toList()));
     }
 
-    // Reference databases#how-the-testkit-undoes-a-run: MySQL, MariaDB | rows, counters, sequences, tables, views,
-    // routines, triggers and events. No trigger fires for a restored row
+    // Reference databases#how-the-testkit-undoes-a-run: MySQL, MariaDB | rows, `AUTO_INCREMENT` counters, sequences,
+    // tables, views, routines, triggers and events. No trigger fires for a restored row
     private static void restore(AdminSession session, Map<String, MySqlObject> objects, Map<String, String> scripts)
             throws SQLException {
         Map<String, MySqlObject> present = MySqlObject.all(session);

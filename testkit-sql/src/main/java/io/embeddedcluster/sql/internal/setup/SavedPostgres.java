@@ -53,8 +53,8 @@ final class SavedPostgres implements SavedServer {
             order by 3""".formatted(DROP_SLOT, DatabaseCopies.PREFIX);
 
     // Reference databases#how-the-testkit-undoes-a-run: The testkit cannot rewind a logical replication slot that
-    // existed before the run. It empties the slot for the next run, but only if no client was reading the slot before
-    // the run. The summary always names such a slot.
+    // existed before the run. If no client was reading the slot before the run, the testkit empties it for the next
+    // run. In either case, the summary of the exploration names the slot.
     /** A slot cannot go back, and would show the next run all changes of the last run. So an unused slot is dropped, and created again. */
     private static final String SLOTS = """
             select database, %s, format('select pg_create_logical_replication_slot(%%L, %%L)', slot_name, plugin), slot_name, active::text

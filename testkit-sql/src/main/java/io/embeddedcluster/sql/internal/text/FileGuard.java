@@ -31,9 +31,9 @@ public final class FileGuard {
     private static final Set<String> END = Set.of(";");
 
     /**
-     * The nesting depth of SQL inside of strings, as in an {@code EXECUTE} inside of a {@code DO}. If PostgreSQL runs without Docker,
-     * the testkit searches such SQL for access to your files. It refuses a statement that is nested deeper and contains a word such as
-     * {@code COPY}.
+     * The nesting depth of SQL inside of strings, as in an {@code EXECUTE} inside of a {@code DO}. If PostgreSQL runs
+     * without Docker, the testkit checks that such SQL does not access your files. It refuses a statement that is
+     * nested deeper and contains a word such as {@code COPY}.
      */
     @Limit("SQL links")
     private static final int MOST_LEVELS = 8;
@@ -50,12 +50,12 @@ public final class FileGuard {
         return message.contains(REASON);
     }
 
-    // Reference databases#refused-statements: The testkit refuses these statements if they come through its proxy, in a
-    // script and in `psql`. It also looks inside of `DO`, of functions, and of the strings of an `EXECUTE`.
-    // Reference databases#refused-statements: The whole request fails, even if the server would never reach the
-    // statement.
-    // Reference databases#refused-statements: You can still create a PL/pgSQL function with such a statement, so that
-    // your migrations pass. But each call of this function fails.
+    // Reference databases#refused-statements: The testkit checks the SQL that passes its proxy, and the SQL of scripts
+    // and of `psql`. It also looks inside of `DO`, of functions, and of the strings of an `EXECUTE`.
+    // Reference databases#refused-statements: If a request contains a refused statement, the whole request fails, even
+    // if the server would never reach this statement.
+    // Reference databases#refused-statements: You can still create a PL/pgSQL function that contains a refused
+    // statement, so that your migrations pass. But each call of this function fails.
     /**
      * Returns the text that the server may get instead of a text of the client; an equal text if it is harmless.
      * A migration can define a function that no test calls, so a function in PL/pgSQL fails only at its call.

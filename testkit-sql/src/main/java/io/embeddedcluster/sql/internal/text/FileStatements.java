@@ -66,8 +66,8 @@ final class FileStatements {
         return READERS.contains(key) || WRITERS.containsKey(key);
     }
 
-    // Reference databases#refused-statements: All other rights of a superuser stay, such as extensions and logical
-    // replication.
+    // Reference databases#refused-statements: A superuser can still do everything else, such as create extensions and
+    // use logical replication.
     /** {@return the part of a statement that leaves the folder of the server; empty if it has no such part} */
     static Optional<Offence> offence(Words statement) {
         // These statements only name a function.
@@ -141,7 +141,8 @@ final class FileStatements {
 
     /** A read harms nothing, so a path that the server computes may pass, such as that of its own log. */
     private static boolean callLeavesFolder(String function, Words words, int firstIndex) {
-        // Reference databases#ways-that-stay-open: A read whose path is a parameter or an expression.
+        // Reference databases#ways-that-stay-open: A read of a file, as with `pg_read_file`, whose path is a parameter
+        // or an expression.
         if (READERS.contains(function)) {
             return words.at(firstIndex).isString() && isOutside(words.at(firstIndex));
         }

@@ -101,7 +101,8 @@ public record SqlStatement(
 
     // Reference databases#moments: a write or a read | its verb and first table: `INSERT into outbox`, `SELECT from
     // orders`
-    // Reference databases#moments: a call | `CALL ship()`, `SELECT drain()`, `DO block`
+    // Reference databases#moments: a call of a procedure or function, or a `DO` | `CALL ship()`, `SELECT drain()`, `DO
+    // block`
     /** {@return the name of the moment, as in {@code INSERT into orders}} */
     public String words() {
         return (verb + " " + object()).strip();

@@ -111,8 +111,8 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
 
     // Reference databases#hidden-writes: Suppose that the function `put()` writes rows. With PostgreSQL, the testkit
     // misses the writes of `values (put())`, `select 1 where put() = 1`, `explain analyze insert …`, and a view over a
-    // function that writes. With auto-commit, it also misses a function inside of another function or of a `WITH`. So a
-    // fault on `db.faults().commit()` does not hit the COMMIT of these writes.
+    // function that writes. With auto-commit, it also misses a function inside of another function or of a `WITH`. So
+    // [a fault for commits](../databases.md#faults) does not hit the COMMIT of these writes.
     // Reference databases#hidden-writes: With MariaDB, the testkit misses the writes of a function in `set @a =
     // my_function()`. It also misses the writes of `begin not atomic …`, `analyze update …`, `execute immediate …`, and
     // a statement inside of `/*! … */`.
@@ -143,9 +143,9 @@ record StatementWords(List<Token> tokens, boolean isMySql) {
         };
     }
 
-    // Reference databases#moments: a `WITH` with several writes | the name of the first write. The name of a later
-    // write works too, if both writes have the same verb, such as `INSERT`. On `db.faults()`, `statement(…)` and
-    // `commit().after(…)` accept any of the writes
+    // Reference databases#moments: a `WITH` with several writes | the name of the first write. You can also name a
+    // later write that has the same verb, such as `INSERT`. The [methods `statement(…)` and
+    // `commit().after(…)`](../databases.md#faults) accept any of the writes
     private SqlStatement with(int index) {
         List<SqlStatement> writes = IntStream.range(index + 1, tokens.size())
                 .filter(each -> WRITES.contains(key(each))

@@ -19,9 +19,10 @@ record Words(List<Word> all) {
     static final String STRING = "'";
 
     /**
-     * The number of tokens (words and symbols) of one statement that the testkit searches for access to your files, if PostgreSQL runs
-     * without Docker. The testkit refuses a longer statement that contains a word such as {@code COPY} or {@code OPTIONS}. A statement
-     * that only reads or writes rows has no such limit.
+     * The number of tokens (words and symbols) in a statement that contains a word such as {@code COPY} or
+     * {@code OPTIONS}. If PostgreSQL runs without Docker, the testkit checks that such a statement does not access your
+     * files, and refuses a statement that is too long to check. A statement that only reads or writes rows has no such
+     * limit.
      */
     @Limit("SQL links")
     private static final int MOST_WORDS = 500_000;

@@ -9,8 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-// Reference databases#ways-that-stay-open: A connection for replication, the query of `db.rows`, and each connection to
-// a container if you have turned the proxy off with `embeddedcluster.sql.links=false`.
+// Reference databases#ways-that-stay-open: SQL on a replication connection, or in [the query that your test passes to
+// `rows(…)`](../databases.md). With `embeddedcluster.sql.links=false`, no SQL to a replaced container is checked,
+// because this setting turns the proxy off.
 /** Passes each text of a client through the {@link FileGuard}, before the link reads the request. */
 final class GuardedRequests {
 

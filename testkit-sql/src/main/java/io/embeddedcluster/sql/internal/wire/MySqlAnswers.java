@@ -143,8 +143,8 @@ final class MySqlAnswers {
         return readStatus(payload);
     }
 
-    // Reference databases#hidden-writes: MySQL, MariaDB | if it calls a routine, or if it is a write that has matched a
-    // row or caused a warning | if `drain` is a stored function
+    // Reference databases#hidden-writes: MySQL, MariaDB | Each call of a routine. Also each write that has matched a
+    // row or caused a warning, even if it has changed no row | if `drain` is a stored function
     /**
      * MySQL tells of the writes of a transaction only after a setting, or with a question that would replace the warnings. But a write that has changed
      * no row runs triggers only if it has met a row. It then counts this row, or warns of it.

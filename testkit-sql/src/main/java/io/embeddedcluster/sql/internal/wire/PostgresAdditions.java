@@ -22,8 +22,8 @@ final class PostgresAdditions {
     /** Each transaction gives this setting a new value. {@code SET LOCAL} would warn outside of a block. */
     private static final String READ_ONLY = "SET transaction_read_only = on";
 
-    // Reference databases#hidden-writes: PostgreSQL | if PostgreSQL has assigned a transaction id after the statement.
-    // It does so for a write, and also for a row lock | if `drain` is a `VOLATILE` function that is not built in
+    // Reference databases#hidden-writes: PostgreSQL | Each statement after which the transaction has an id. PostgreSQL
+    // assigns this id at a write or a row lock | if `drain` is a `VOLATILE` function that is not built in
     /** A transaction gets its id with its first write or lock of a row. The question comes after a statement, so it takes no first snapshot. */
     private static final String HAS_WRITTEN = "SELECT pg_catalog.txid_current_if_assigned()";
 

@@ -41,7 +41,8 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
     // sends heartbeats
     static final String SILENCE = "silence";
     // Reference zeromq#faults-by-name: a message | `reset-connecting-end` | the socket that has connected gets a reset.
-    // For the socket that binds, the connection just falls silent | It sets `ROUTER_HANDOVER`
+    // For the socket that binds, the connection just falls silent | It sets `ROUTER_HANDOVER`, so that its ROUTER
+    // accepts the reconnecting peer
     // Reference zeromq#faults-by-name: a message | `reset-binding-end` | the socket that binds gets a reset. For the
     // socket that has connected, the connection just falls silent | It sends heartbeats
     static final String RESET_CONNECTOR = "reset-connecting-end";
@@ -57,7 +58,7 @@ record SocketFaultTypes(ZeroMqEngine engine, ClusterFaults faults, Supplier<List
     private static final Duration SILENT = Duration.ofSeconds(1);
 
     // Reference zeromq#faults-by-name: a message | `outage`, `long-outage` | the connections are reset, and the message
-    // is lost. The link refuses new connections for 5 s, or for 150 s with `long-outage` | It waits for an answer with
+    // is lost. The proxy refuses new connections for 5 s, or for 150 s with `long-outage` | It waits for an answer with
     // a timeout, and sends again
     private static final Duration OUTAGE = Duration.ofSeconds(5);
 

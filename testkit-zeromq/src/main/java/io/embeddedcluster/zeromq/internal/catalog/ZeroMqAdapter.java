@@ -48,15 +48,15 @@ final class ZeroMqAdapter extends SystemAdapter {
         });
     }
 
-    // Reference zeromq#faults-by-name: A ZeroMQ link has only the named faults that this page lists. In addition, the
-    // testkit can [kill or pause an instance of your application](faults-by-name.md#faults-of-instances).
+    // Reference zeromq#faults-by-name: The proxy has only the named faults of this page. The testkit can also [kill or
+    // pause a running copy of your application](faults-by-name.md#faults-of-instances).
     // Reference zeromq#faults-by-name: ZeroMQ has no broker and no acknowledgements, so your own code at both ends must
     // cope with a lost connection. The testkit therefore treats both sockets as your application, and reports a bug if
     // a lost connection fails the test. For example, a test that sends its input through a plain PUSH or PUB socket
     // fails at the first lost connection. Production would lose these messages too.
     // Reference zeromq#faults-by-name: If the test method itself calls a JeroMQ socket, a fault can hit this call and
-    // fail the test. An exploration does not count this failure as a bug, and marks the run as [not
-    // judged](../explore-results.md#not-judged).
+    // fail the test. An exploration counts such a run [neither as a bug nor as a
+    // pass](../explore-results.md#not-judged).
     @Override
     public boolean hasServers() {
         return false;

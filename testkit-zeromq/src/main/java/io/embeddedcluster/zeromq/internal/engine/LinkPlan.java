@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * @param port of the link; 0 for any free port
  */
 public record LinkPlan(String name, String boundEndpoint, int port) {
-    // Reference zeromq#differences-from-a-direct-connection: A link carries only `tcp://`, and listens on 127.0.0.1.
+    // Reference zeromq#differences-from-a-direct-connection: The testkit's proxy carries only `tcp://`, and listens on
+    // 127.0.0.1.
     private static final Pattern TCP = Pattern.compile("tcp://([^;/\\s]+):([1-9]\\d{0,4})");
 
     public LinkPlan {

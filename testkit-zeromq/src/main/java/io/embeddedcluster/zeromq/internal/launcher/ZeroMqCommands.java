@@ -19,10 +19,10 @@ record ZeroMqCommands(ZeroMqLink link) {
     CommandTable table() {
         CommandTable commands = new CommandTable("command");
         // Reference zeromq#commands-of-the-stand-alone-program: `summary` | counts the messages that have passed the
-        // link
+        // proxy
         // Reference zeromq#commands-of-the-stand-alone-program: `check-strictly` | fails for a lost, doubled or
-        // reordered message. This command needs the option `--history`. The program refuses the command `check`,
-        // because ZeroMQ promises no delivery that it could check
+        // reordered message. It needs `start --history`. The usual command `check` tests only a system's guarantees.
+        // ZeroMQ gives none, so the program refuses `check`
         commands.ask("summary", 0, words -> link.summary());
         // Reference zeromq#commands-of-the-stand-alone-program: `drop-message feed->client topic=gold once` | drops one
         // message with the topic `gold`
@@ -54,8 +54,8 @@ record ZeroMqCommands(ZeroMqLink link) {
     }
 
     // Reference zeromq#commands-of-the-stand-alone-program: In a command, `feed->client` gives the direction of the
-    // messages. `feed` is the name of the link, and stands for the socket that binds. `client` stands for the sockets
-    // that connect.
+    // messages. `feed`, the proxy's name, stands for the socket that binds. `client` stands for the sockets that
+    // connect.
     /** The sockets that connect are the clients, and the name of the link stands for the socket that binds. */
     private ZeroMqMessageFaults over(String arrow) {
         ZeroMqMessageFaults both = link.faults().message();

@@ -30,7 +30,7 @@ public final class ZeroMqOptions implements LaunchedSystem {
     private int port;
 
     // Reference zeromq#commands-of-the-stand-alone-program: The option `--bound-endpoint` of `start` names the endpoint
-    // that one of your sockets binds. `--port` names the port of the link, to which your other sockets connect.
+    // that one of your sockets binds. `--port` names the port of the proxy, to which your other sockets connect.
     @Override
     public Launched start(long seed, boolean hasHistory) {
         ZeroMqLink link = ZeroMq.start(name, boundEndpoint, port, seed);

@@ -28,8 +28,8 @@ final class Connection {
         toBinder = new Direction(this, true);
         fromBinder = new Direction(this, false);
         connecting.reading(false);
-        // Reference zeromq#differences-from-a-direct-connection: The socket that binds sees the link as its peer, so a
-        // filter by address sees only the link.
+        // Reference zeromq#differences-from-a-direct-connection: The socket that binds sees the testkit's proxy as its
+        // peer, so an address filter sees only the proxy's address.
         binding = node.host.network().connect(node.binderAddress, node.binderPort, fromBinder);
     }
 
@@ -65,8 +65,8 @@ final class Connection {
     }
 
     // Reference zeromq#faults-by-name: The testkit's proxy cannot decode a connection that uses CURVE, or that has
-    // carried [a very large message](limits.md#zeromq). A named fault can hit such a connection only at its
-    // `HANDSHAKE`.
+    // carried [a very large message](limits.md#zeromq). So the faults of this page can hit such a connection only
+    // during its handshake.
     /** The other direction is not read either: a socket speaks an older protocol if its peer does. */
     void onUnreadable(String reason) {
         toBinder.stopReadingFrames();

@@ -184,8 +184,8 @@ final class Direction implements StreamHandler, ZmtpReader.Parts {
         adjustReading();
     }
 
-    // Reference zeromq#differences-from-a-direct-connection: The buffers of the link add to those of TCP, so a sender
-    // reaches its high-water mark later.
+    // Reference zeromq#differences-from-a-direct-connection: The buffers of the testkit's proxy add to TCP's buffers,
+    // so a sender reaches its high-water mark later.
     private void adjustReading() {
         boolean hasRoom = delayed.size() < MAX_DELAYED_COUNT && delayedBytes < ZmtpReader.MOST_HELD_BYTES;
         if (!connection.hasEnded()) {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class ZmtpReader {
 
     /**
-     * The size of one message that the testkit's proxy can decode. Each frame counts as its data plus 64 bytes. The limit is 1/32 of
-     * the heap if that is less. From a larger message on, the proxy forwards the connection without decoding it, so it cannot count or
-     * disturb single messages.
+     * The size of one message that the testkit's proxy can decode. Each frame counts as its data plus 64 bytes. The
+     * limit is 1/32 of the heap if that is less. After a larger message, the proxy only forwards the bytes of this
+     * connection, so it can no longer count or disturb individual messages.
      */
     @Limit("ZeroMQ")
     private static final int MOST_MESSAGE_BYTES = 64 << 20;
@@ -138,8 +138,8 @@ final class ZmtpReader {
         return frame.slice(headerBytes(frame), frame.limit() - headerBytes(frame));
     }
 
-    // Reference zeromq#differences-from-a-direct-connection: The link passes a message on when its last frame has
-    // arrived. It passes malformed frames on unchanged.
+    // Reference zeromq#differences-from-a-direct-connection: The testkit's proxy passes a message on only when the last
+    // frame has arrived. It passes malformed frames on unchanged.
     private void endFrame(ByteBuffer whole) {
         if ((whole.get(0) & COMMAND) != 0) {
             parts.onCommand(whole, body(whole));

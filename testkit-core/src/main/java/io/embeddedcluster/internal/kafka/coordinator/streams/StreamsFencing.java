@@ -18,8 +18,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-// Reference kafka#streams-groups: In Kafka Streams 4.4, the thread of an expelled member can die, also on a real Kafka.
-// Give your application an exception handler that returns `REPLACE_THREAD`.
+// Reference kafka#streams-groups: In Kafka Streams 4.4, a stream thread can die when the coordinator removes it from
+// the group. This also happens on real Kafka. Give your application an exception handler that returns `REPLACE_THREAD`.
 /** Refuses requests that do not fit the members or the topology of a {@link StreamsGroup}. The messages are those of Apache Kafka 4.4. */
 record StreamsFencing(String groupId, StreamsState state) {
     /**

@@ -54,8 +54,8 @@ final class StreamsResponses {
         shutdownAskedBy = null;
     }
 
-    // Reference kafka#limitations-of-kafka-44: If the response with new tasks is lost, the member does not start these
-    // tasks until its assignment changes again.
+    // Reference kafka#limitations-of-kafka-44: If a heartbeat response that assigns new tasks to a member is lost, the
+    // member does not start these tasks until its assignment changes again.
     /** Returns the response to a heartbeat that has changed the group in this way. */
     StreamsGroupHeartbeatResponse respond(
             StreamsHeartbeat heartbeat, StreamsState before, StreamsState now, GroupConfig config) {

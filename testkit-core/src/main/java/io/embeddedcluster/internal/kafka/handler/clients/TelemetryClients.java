@@ -18,8 +18,8 @@ final class TelemetryClients {
     /** The largest number of clients that the broker remembers, as in Kafka. */
     private static final int LIMIT = 16_384;
 
-    // Reference kafka#times-without-a-config: a client asks again which metrics it should push (KIP-714), after the
-    // broker has requested none | after 5 minutes | after 1 s
+    // Reference kafka#times-without-a-config: a client asks again which metrics it should push (KIP-714), if the broker
+    // wanted no metrics before | after 5 minutes | after 1 s
     /** How often a client asks if no subscription matches it. In Kafka it asks every five minutes. */
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 

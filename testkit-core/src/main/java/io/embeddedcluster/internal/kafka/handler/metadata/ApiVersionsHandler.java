@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 // Reference kafka#clients: The brokers work with kafka-clients 3.2 to 4.4, librdkafka and KafkaJS.
-// Reference kafka#clients: KafkaJS gives up if the coordinator of a transaction dies.
+// Reference kafka#clients: KafkaJS cannot continue a transaction whose coordinator dies.
 /**
  * Returns the API keys and versions that this broker serves. They are taken from the registered handlers.
  *

@@ -84,8 +84,8 @@ final class PendingShareFetch implements DelayedOperation {
     }
 
     // Reference kafka#times-without-a-config: the leader changes while a ShareFetch waits | the ShareFetch keeps
-    // waiting, and gets nothing | the ShareFetch gets NOT_LEADER_OR_FOLLOWER. The error comes at once if the request
-    // has no other partition
+    // waiting, and gets nothing | the ShareFetch gets NOT_LEADER_OR_FOLLOWER. If the request names only this partition,
+    // the error comes at once
     @Override
     public boolean tryComplete() {
         long readableBytes = 0;

@@ -38,9 +38,9 @@ public final class HeldTest {
     private static final int REST_PER_PAUSE = 16;
 
     /**
-     * The number of rounds of a loop in your test that sends a message and waits for the result. After a fault, an exploration extends
-     * the wait in each round, so that your application can recover. Beyond the limit, it no longer does so. The test can then end
-     * before a duplicate arrives, and miss the bug.
+     * The number of rounds in which an exploration extends a wait, if your test repeatedly sends a message and waits
+     * for the result. The longer wait lets your application recover after a fault. In later rounds, the wait is not
+     * extended. The test can then end before a duplicate arrives, and miss the bug.
      */
     @Limit("Explorations")
     private static final int MOST_ROUNDS = 50;

@@ -103,9 +103,10 @@ public final class KeptContext implements ContextKeeper, AutoCloseable {
     // Reference spring#reuse-of-a-context: the test has `@DirtiesContext` | remove the annotation
     // Reference spring#reuse-of-a-context: the application has a cache, a circuit breaker, a Reactor sink, Kafka
     // Streams, a compacted topic or RocketMQ | not possible: each run needs a new context
-    // Reference spring#reuse-of-a-context: the test records work with [`world.effects`](../checks.md#effects), starts
-    // its application with [`world.application`](../faults.md#kill-your-application), or lets the testkit [compare the
-    // rows of a table with a topic](../checks.md#effects) | not possible: each run needs a new context
+    // Reference spring#reuse-of-a-context: the test lets the testkit [record the work of the
+    // application](../checks.md#effects) (`World.effects`), [start the application](../faults.md#kill-your-application)
+    // (`World.application`), or [compare the rows of a table with a topic](../checks.md#effects) | not possible: each
+    // run needs a new context
     // Reference spring#reuse-of-a-context: the test uses a bean of WireMock or GreenMail, or a database that has [no
     // proxy of the testkit](../databases.md#where-the-link-comes-from) in front of it | not possible: each run needs a
     // new context

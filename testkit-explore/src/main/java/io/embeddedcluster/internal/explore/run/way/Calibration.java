@@ -72,15 +72,15 @@ public final class Calibration {
         this.progress = progress;
     }
 
-    // Reference exploration#slower-modes: fails if two copies of it run at once, for example because of a fixed port |
-    // in a single extra JVM, one run after the other
-    // Reference exploration#slower-modes: uses [a database, broker or file that the testkit does not
+    // Reference exploration#slower-modes: the test fails if two copies of it run at once, for example because of a
+    // fixed port | in a single extra JVM, one run after the other
+    // Reference exploration#slower-modes: the test uses [a database, broker or file that the testkit does not
     // restore](#your-own-stores) | in a single extra JVM, one run after the other
-    // Reference exploration#slower-modes: fails if the clock jumps forward, or selects rows by the database's `now()` |
-    // with the real clock, so each wait takes its full time
-    // Reference exploration#slower-modes: fails in an extra JVM even without faults | in the JVM in which the build
-    // runs its tests
-    // Reference exploration#slower-modes: runs on [a JDK that the testkit does not know
+    // Reference exploration#slower-modes: the test fails if the clock jumps forward, or selects rows by the database's
+    // `now()` | with the real clock, so each wait takes its full time
+    // Reference exploration#slower-modes: the test fails in an extra JVM even without faults | in the JVM in which the
+    // build runs its tests
+    // Reference exploration#slower-modes: the test runs on [a JDK that the testkit does not know
     // yet](operating-systems.md#newer-jdks-and-libraries) | with the real clock, so each wait takes its full time
     /**
      * Returns the way; empty if the test does not pass twice in its own JVM either, which has then reported the failure.

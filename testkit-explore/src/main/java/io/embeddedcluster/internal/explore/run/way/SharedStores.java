@@ -38,12 +38,12 @@ public record SharedStores(SeenStores seen, List<ForeignStore> shared) {
     // Reference exploration#one-run-at-a-time: database | a database that [the testkit does not
     // restore](databases.md#data-between-runs), if the test reaches it through a Spring `DataSource` or
     // [`testkit-sql`](../databases.md) | never
-    // Reference exploration#one-run-at-a-time: server | any other TCP connection to another process, including a plain
-    // JDBC connection | only if you ask for it, with `embeddedcluster.explore.workers` or with `--parallel` of the
-    // stand-alone program
+    // Reference exploration#one-run-at-a-time: server | a TCP connection to another process. A plain JDBC connection
+    // counts as a server too | only if you set `embeddedcluster.explore.workers`, or pass `--parallel` to the
+    // [stand-alone program](programs.md#explorations)
     // Reference exploration#one-run-at-a-time: file | a file that the test both reads and writes, or that a JDBC URL
-    // names | only if you ask for it, with `embeddedcluster.explore.workers` or with `--parallel` of the stand-alone
-    // program
+    // names | only if you set `embeddedcluster.explore.workers`, or pass `--parallel` to the [stand-alone
+    // program](programs.md#explorations)
     /**
      * Returns why runs must not overlap. Two runs can pass side by side by luck, although each run destroys what the other run has saved.
      *

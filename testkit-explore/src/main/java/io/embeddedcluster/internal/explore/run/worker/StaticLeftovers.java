@@ -27,8 +27,8 @@ public final class StaticLeftovers {
     // Reference exploration#static-fields: If a run has changed a static field of your test, and nothing resets the
     // field before the next run, each run gets a new JVM. This costs several seconds. To avoid this cost, reset the
     // field in `@BeforeEach`. The summary of the exploration names the field.
-    // Reference exploration#static-fields: Each run also gets a new JVM if the test passes in a new JVM, but fails when
-    // it runs a second time in the same JVM.
+    // Reference exploration#static-fields: If the test passes once in a JVM, but fails the second time, the testkit
+    // gives each run a new JVM.
     // Reference exploration#static-fields: The testkit cannot look into most objects of libraries. For example, it does
     // not notice old requests in a static WireMock server. So reset such an object yourself, in `@BeforeEach`.
     // Reference exploration#static-fields: If the exploration [runs without extra JVMs](#slower-modes), the testkit

@@ -26,8 +26,9 @@ public final class StreamsDefault {
 
     // Reference kafka#local-stores-of-kafka-streams: Each run gets a new folder as its default `state.dir`. The testkit
     // deletes only these folders.
-    // Reference kafka#local-stores-of-kafka-streams: An exploration cannot [skip idle
-    // time](exploration.md#slower-modes) while RocksDB opens or writes a store, so it is slower. Its summary says so.
+    // Reference kafka#local-stores-of-kafka-streams: An exploration normally saves time by [moving the clock
+    // forward](exploration.md#slower-modes) while your application waits. It cannot do so while RocksDB opens or writes
+    // a store, and reports this slowdown at its end.
     /** Executes a run in the JVM of the test. Its stores lie in a new folder, which ends with the run. */
     public static <T> T inNewFolder(Supplier<T> run) {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"), "embedded-cluster-streams-" + UUID.randomUUID());
@@ -44,12 +45,12 @@ public final class StreamsDefault {
     // folder. If the store of an earlier run makes the test fail without faults, the testkit does not explore the test
     // | In the test, set `spring.kafka.streams.state-dir=target/streams/${random.uuid}`, or call `cleanUp()` before the
     // start
-    // Reference kafka#local-stores-of-kafka-streams: Before the exploration, the test runs once as an ordinary test, as
-    // with `embeddedcluster.explore=true` or with `@EmbeddedKafka` | This ordinary run has Kafka's default `state.dir`,
-    // and leaves its store in the folder `kafka-streams` of the temporary folder. So the test can fail in the next
-    // build, as it would without the testkit | `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
-    // Reference kafka#local-stores-of-kafka-streams: JUnit runs tests in parallel, and the exploration runs [in the JVM
-    // of the test](exploration.md#slower-modes) | All runs share Kafka's default `state.dir` |
+    // Reference kafka#local-stores-of-kafka-streams: JUnit runs the test once normally before the exploration, as it
+    // does with `embeddedcluster.explore=true` or `@EmbeddedKafka` | This first run leaves its store in Kafka's default
+    // `state.dir`, which is `kafka-streams` in the temporary folder. So the test can fail in the next build, as it
+    // would without the testkit | `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
+    // Reference kafka#local-stores-of-kafka-streams: JUnit runs tests in parallel, and the exploration [cannot use
+    // extra JVMs](exploration.md#slower-modes) | All runs share Kafka's default `state.dir` |
     // `spring.kafka.streams.cleanup.on-startup=true`, or `cleanUp()`
     /** {@return a function that brings the former default back} */
     static Runnable moveTo(Path folder) {

@@ -61,8 +61,8 @@ public record Overview(List<Summary> summaries, Map<Path, Summary> files, List<S
 
     // Reference reports#all-explorations-of-a-build: In GitHub Actions, the testkit also writes the content of
     // `explorations.html` into the job summary, with at most 100 bugs and 100 tests. The commands `explore` and `merge`
-    // of `testkit-standalone.jar` do the same. To turn this off, set the environment variable `GITHUB_STEP_SUMMARY` to
-    // an empty value for the build or the command.
+    // of `testkit-standalone.jar` do the same. To turn the job summary off, set the environment variable
+    // `GITHUB_STEP_SUMMARY` to an empty value for the build or the command.
     /** Writes only the summary of the job, if this is a job of GitHub Actions. Returns the reason if it could not be written. */
     public Optional<String> showInJob() {
         return JobSummary.ofEnvironment()

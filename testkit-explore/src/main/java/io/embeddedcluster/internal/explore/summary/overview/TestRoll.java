@@ -41,10 +41,11 @@ public final class TestRoll {
         build = Build.of(module);
     }
 
-    // Reference settings#tests-that-are-not-explored: The testkit can add the failed test `build[exploration]` only if
-    // it knows that no more test classes follow. It learns the classes of the build from your source folders and from
-    // Maven's `-Dtest=Name`. It cannot recognize the last class if another filter leaves a class out, or if it cannot
-    // see the results of the other test JVMs. It then only prints that no run had a clear result, and the build passes.
+    // Reference settings#tests-that-are-not-explored: To fail a build in which no run has [a clear
+    // result](../explore-results.md#not-judged), the testkit must recognize the last test class. It learns the classes
+    // of the build from your source folders and from Maven's `-Dtest=Name`. It misses the last class if another filter
+    // leaves a class out, or if it cannot see the results of the other test JVMs. It then only prints a message, and
+    // the build passes.
     /**
      * Enters the tests of this JVM so far.
      *

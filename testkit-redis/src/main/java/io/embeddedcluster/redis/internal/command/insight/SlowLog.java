@@ -51,8 +51,8 @@ public final class SlowLog {
                 newestFirst.stream().limit(count < 0 ? Long.MAX_VALUE : count).toList());
     }
 
-    // Reference redis#defaults-and-times: `slowlog-log-slower-than` | 10 ms | off by default. If you turn it on, the
-    // slow log records at most 40 ms for a command
+    // Reference redis#defaults-and-times: `slowlog-log-slower-than` | 10 ms | the slow log is off by default. If you
+    // turn it on, it shows no duration above 40 ms
     /** A command has run. */
     public void ran(CommandSpec command, Call call, long micros) {
         long leastMicros = threshold.number();

@@ -99,10 +99,10 @@ final class ScriptRunner implements AutoCloseable {
             }
         };
         Reply reply = attempt.get();
-        // Reference redis#differences-in-scripts: A long script would block our other nodes. So outside of a
-        // transaction, our server stops a script after 50 ms, and runs it again from the start on another thread. The
-        // Redis commands that the script has already called do not run again, and return their earlier replies. But if
-        // a Redis function changes a Lua variable of its library, this change happens twice.
+        // Reference redis#differences-in-scripts: A long script would block our other nodes. So our server stops a
+        // script after 50 ms, unless it is in a transaction, and restarts it on another thread. Redis commands from the
+        // first run are not repeated: the script gets their earlier replies. But the Lua code runs twice, so a Redis
+        // function can change a variable of its library twice.
         if (isStopped && mayMove && !isLate()) {
             mayMove = false;
             calls.repeat();

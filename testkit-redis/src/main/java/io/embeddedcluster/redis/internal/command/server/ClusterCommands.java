@@ -134,8 +134,8 @@ public final class ClusterCommands {
         lines.put("cluster_size", table().voterCount());
         lines.put("cluster_current_epoch", table().currentEpoch());
         lines.put("cluster_my_epoch", table().shardMaster(myself()).configEpoch());
-        // Reference redis#cluster-and-sentinels: `CLUSTER LINKS` is missing, and `CLUSTER INFO` counts all messages
-        // together.
+        // Reference redis#cluster-and-sentinels: `CLUSTER LINKS` is missing, and `CLUSTER INFO` does not count the
+        // cluster's messages by type.
         lines.put("cluster_stats_messages_sent", cluster.get().sentCount());
         lines.put("cluster_stats_messages_received", cluster.get().receivedCount());
         lines.put("total_cluster_links_buffer_limit_exceeded", 0);

@@ -59,8 +59,8 @@ public final class CommandCommands {
         this.table = table;
     }
 
-    // Reference redis#single-commands: `COMMAND INFO`, `HELP` | lack tips and key specifications, and their texts
-    // differ from Redis's texts
+    // Reference redis#single-commands: `COMMAND INFO`, `HELP` | the replies lack command tips and key specifications,
+    // and are worded differently than in Redis
     /** Adds the commands. */
     public void addTo(CommandTable others) {
         others.add(CommandSpec.keyless("command", -1, READER), call -> describeAll());

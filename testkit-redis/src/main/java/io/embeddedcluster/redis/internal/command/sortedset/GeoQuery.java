@@ -168,7 +168,8 @@ final class GeoQuery {
 
     /** Stores the places or their distances, and returns how many places they are. */
     Reply store() {
-        // Reference redis#single-commands: `GEOSEARCHSTORE … STOREDIST` | can differ in the last two of 17 digits
+        // Reference redis#single-commands: `GEOSEARCHSTORE … STOREDIST` | a stored distance can differ from Redis's in
+        // the last two of 17 digits
         boolean hasDistances = flags.contains("storedist");
         return MemberReply.store(
                 call,

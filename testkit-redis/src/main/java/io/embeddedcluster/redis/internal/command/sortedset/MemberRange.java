@@ -35,8 +35,8 @@ record MemberRange(Predicate<ScoredMember> isBefore, Predicate<ScoredMember> isB
         return isBehind ? member -> member.score() <= score : member -> member.score() < score;
     }
 
-    // Reference redis#single-commands: `BYLEX` with different scores | can give another reply than Redis, which leaves
-    // this reply unspecified
+    // Reference redis#single-commands: `ZRANGE … BYLEX` and similar commands, if the members have different scores |
+    // can give another reply than Redis, which leaves this reply unspecified
     /**
      * Returns a range of members that have the same score.
      *

@@ -56,8 +56,8 @@ public final class StreamEffects {
 
     /** {@return the command that adds a consumer} */
     public static List<Bytes> addConsumer(Bytes key, ConsumerGroup group, Bytes consumer) {
-        // Reference redis#single-commands: `XINFO CONSUMERS` on a replica | counts the idle time from the time at which
-        // the replica has copied the stream
+        // Reference redis#single-commands: `XINFO CONSUMERS` on a replica | a consumer's idle time starts when the
+        // replica copies the stream
         return Call.command("XGROUP", "CREATECONSUMER", key, group.name(), consumer);
     }
 

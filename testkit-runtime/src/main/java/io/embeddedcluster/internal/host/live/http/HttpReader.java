@@ -32,8 +32,9 @@ import java.util.function.Consumer;
 public final class HttpReader {
 
     /**
-     * The size of the first line, and of the headers, of an HTTP request or response that the testkit's proxy can decode. From larger
-     * headers on, the proxy forwards the connection without decoding it, so no fault can hit a single request.
+     * The size of the first line, and of the headers, of an HTTP request or response that the testkit's proxy in front
+     * of your HTTP stub can decode. After a larger line or larger headers, the proxy only forwards the bytes of this
+     * connection, so faults can no longer hit individual requests.
      */
     @Limit("HTTP links")
     private static final int MOST_HEAD_BYTES = 256 << 10;

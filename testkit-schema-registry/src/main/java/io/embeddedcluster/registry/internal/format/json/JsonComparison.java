@@ -30,8 +30,8 @@ final class JsonComparison {
     private final MergedMembers merged = new MergedMembers();
     private final NamePatterns patterns = new NamePatterns(verdicts);
 
-    // Reference schema-registry#json-schema: Two schemas are compatible only if the reader's schema accepts each
-    // document that the writer's schema allows.
+    // Reference schema-registry#json-schema: As a rule, two schemas are compatible only if the reader's schema accepts
+    // each document that the writer's schema allows.
     /** {@return the reasons why the reader refuses some documents} */
     List<Obstacle> obstacles(Subschema reader, Subschema writer) {
         Shape read = shapeOf(reader);
@@ -104,7 +104,7 @@ final class JsonComparison {
             return mismatch(reader, writer);
         }
         // The keywords of a type imply this type for Confluent, so a schema with properties may get "type": "object".
-        // Reference schema-registry#risky-changes-that-the-registry-accepts: A schema gets the `type` that its keywords
+        // Reference schema-registry#risky-changes-that-the-registry-accepts: You add the `type` that the other keywords
         // imply, such as `type: object` beside `properties`.
         List<Obstacle> all = compareKeywords(reader.kind(), reader.schema(), writer.schema());
         return all.isEmpty() ? compareWithoutOverlooked(reader, writer) : all;
@@ -125,8 +125,8 @@ final class JsonComparison {
         verdicts.spendOnEntries(reader.entryCount() + writer.entryCount());
     }
 
-    // Reference schema-registry#risky-changes-that-the-registry-accepts: The `type` changes in a schema that has
-    // `connect.type: bytes`.
+    // Reference schema-registry#risky-changes-that-the-registry-accepts: You change the `type` of a schema that Kafka
+    // Connect has marked with `connect.type: bytes`.
     /** Kafka Connect writes a decimal as a string or as a number, and reads both. The mark does not excuse a change of one part among several. */
     private static boolean isConnectBytes(Shape shape) {
         return shape.schema().get("connect.type").asText().equals("bytes") && shape.isWhole();
@@ -170,11 +170,11 @@ final class JsonComparison {
         return all;
     }
 
-    // Reference schema-registry#risky-changes-that-the-registry-accepts: An alternative of a `oneOf` becomes wider,
-    // even if two alternatives then overlap.
+    // Reference schema-registry#risky-changes-that-the-registry-accepts: An alternative of a `oneOf` allows more values
+    // than before, even if a value then matches two alternatives.
     // Reference schema-registry#schemas-and-their-changes: If two alternatives of a JSON Schema (as in a `oneOf`) are
-    // equal or nearly equal, Confluent's verdict can vary from call to call. In rare cases, Confluent refuses such a
-    // change, and our registry accepts it.
+    // equal or nearly equal, Confluent's compatibility check can give varying results. In rare cases, Confluent refuses
+    // a change of such a schema that our registry accepts.
     /**
      * A shape without members counts as its own only member. Confluent splits and merges members. Its view alone would let real conflicts pass, so the members
      * must also fit as they are written.

@@ -165,9 +165,9 @@ final class ObjectRules {
         return names;
     }
 
-    // Reference schema-registry#schemas-and-their-changes: Confluent fails with an exception on a JSON Schema whose
-    // `dependencies` has both lists and schemas inside a combination such as `oneOf`. It also fails on a list in
-    // `items` in draft 2019-09. Our registry compares these schemas.
+    // Reference schema-registry#schemas-and-their-changes: Our registry can check the compatibility of two kinds of
+    // JSON Schema on which Confluent throws an exception. In the first, `dependencies` mixes lists and schemas inside a
+    // combination such as `oneOf`. In the second, `items` is a list in draft 2019-09.
     /** Older drafts have lists of names and schemas in one keyword. */
     private void compareDependencies() {
         for (String keyword : List.of("dependencies", "dependentRequired", "dependentSchemas")) {

@@ -90,9 +90,9 @@ record Shape(Subschema schema, Kind kind, String type) {
                 : new Shape(schema, schema.isFalse() ? Kind.NOTHING : parts.isEmpty() ? Kind.ANYTHING : Kind.PARTS, "");
     }
 
-    // Reference schema-registry#json-schema: The registry judges each keyword of the drafts 4 to 2020-12, except
-    // `$dynamicRef` and `$recursiveRef`, for which it answers with the status 501. It ignores a keyword that the draft
-    // of the schema lacks.
+    // Reference schema-registry#json-schema: The compatibility check covers the keywords of the drafts 4 to 2020-12.
+    // Only `$dynamicRef` and `$recursiveRef` are unsupported, and get the status 501. The check ignores a keyword that
+    // the schema's own draft lacks.
     private static List<Shape> partsOf(Subschema schema) {
         if (schema.has("$dynamicRef") || schema.has("$recursiveRef")) {
             throw RegistryException.lacks(

@@ -80,9 +80,9 @@ final class ProtobufComparison {
 
     // Reference schema-registry#protobuf: a removed field, enum or constant; a renamed field | a new or removed
     // `required` field
-    // Reference schema-registry#schemas-and-their-changes: Our registry refuses two Protobuf changes that Confluent
-    // accepts: between `int32` and `repeated int32`, and from `required` to `optional`. Confluent accepts the latter
-    // only for strings and messages.
+    // Reference schema-registry#schemas-and-their-changes: Unlike Confluent, our registry refuses to let a Protobuf
+    // field change between `int32` and `repeated int32`. It also refuses a change from `required` to `optional`, which
+    // Confluent accepts for strings and messages.
     private void compareFields(Descriptor reader, Descriptor writer) {
         Set<String> oneOfs =
                 reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());

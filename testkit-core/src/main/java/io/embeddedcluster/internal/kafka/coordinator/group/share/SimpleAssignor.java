@@ -14,8 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-// Reference kafka#answers: the assignors `simple` and `sticky` must choose among equally suitable members | by hash
-// codes | by a fixed order, so that the same seed gives the same assignment
+// Reference kafka#answers: several members are equally suitable for the assignor `simple` (share groups) or `sticky`
+// (streams groups) | the assignor chooses by hash codes | the assignor chooses in a fixed order, so a test with the
+// same random seed gets the same assignment
 /**
  * Kafka's assignor {@code simple}. With M members and P partitions, each partition gets M / P members, rounded up. So each member gets a
  * partition. Members keep their partitions as far as an even load allows.

@@ -44,7 +44,7 @@ public final class StateOperations {
 
     // Reference kafka#answers: the coordinator has failed to initialize the state of a partition for a share group |
     // the coordinator tries again with the same state epoch, after 30 s without an answer | the coordinator tries again
-    // at the next heartbeat, with a higher epoch that fences the first try
+    // at the next heartbeat, with a higher state epoch, so a late first attempt is rejected
     /** Gives a state to each subscribed partition without a state. If this fails, the next heartbeat tries again. */
     void initializeMissing(Assignment subscribed) {
         KnownPartitions known = group.state().partitions();
