@@ -78,8 +78,9 @@ record WorldOutages(Moments moments) {
     // testkit](../faults.md#kill-your-application), or be a Spring test with an annotation of the testkit, such as
     // `@EmbeddedCluster`.
     // Reference faults-by-name#faults-at-the-start-and-in-idle-time: An exploration also disturbs the first requests
-    // with which a client prepares its work, such as a login or a subscription. Besides outages, it tries
-    // `lose-request`, `lose-answer`, `very-late-answer`, `kill-instance-after` and Kafka's `stale-metadata` there.
+    // with which a client prepares its work, such as a login or a subscription. At these requests, it tries outages,
+    // `lose-request`, `lose-answer`, `very-late-answer` and Kafka's `stale-metadata`. It also kills your application
+    // after such a request (`kill-instance-after`).
     // Reference faults-by-name#faults-at-the-start-and-in-idle-time: If your application fails to start during an
     // outage, this is no bug, because production would restart the process. But it is a bug if the application seems to
     // start, and then does not work.

@@ -103,7 +103,7 @@ public final class OtherBrokerConfigs {
     }
 
     // Reference kafka#configs: Some broker configs have no effect on our brokers. DescribeConfigs lists such a config
-    // only if your test has set it, and its value is a number or a boolean.
+    // only if your test has set it to a number or a boolean.
     /**
      * Returns the configs that a broker keeps. Of the list, these are only the numbers and switches without an effect. A text can be a secret,
      * or name a folder, class or listener, which must not reach a real broker of the testkit.

@@ -13,9 +13,9 @@ final class OwnJvmGuard {
     private final ExploringJvm jvm = ExploringJvm.get();
     private final Optional<OutsideGuard> guard;
 
-    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: Your JVM may forbid the loading of agents. The
-    // testkit then cannot keep the runs of an exploration in this JVM from reaching servers outside the test, such as a
-    // shared database. So it repeats your test only in extra JVMs. To allow runs in the JVM of the test anyway, set
+    // Reference operating-systems#the-agent-in-the-jvm-of-the-test: If your JVM forbids the loading of agents, the
+    // testkit cannot block its connections to servers outside the test, such as a shared database. So an exploration
+    // repeats your test only in extra JVMs. To allow runs in the JVM of the test anyway, set
     // `embeddedcluster.explore.outside=*`.
     /**
      * Begins to guard.

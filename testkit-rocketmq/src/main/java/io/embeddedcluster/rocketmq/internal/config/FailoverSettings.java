@@ -24,7 +24,8 @@ final class FailoverSettings {
 
     static void addTo(ConfigDefinitions all) {
         ConfigRule positive = ConfigRule.atLeast(1);
-        // Reference rocketmq#settings: fixed roles | `enableControllerMode`, `brokerRole`, `slaveReadEnable`
+        // Reference rocketmq#settings: which broker is the master, if no controller elects it | `enableControllerMode`,
+        // `brokerRole`, `slaveReadEnable`
         // Reference rocketmq#brokers-and-routes: `enableControllerMode` | is false by default | is true by default
         all.add("enableControllerMode", ConfigType.BOOLEAN, "true", ConfigRule.NONE);
         all.add("brokerRole", ConfigType.STRING, "ASYNC_MASTER", ConfigRule.oneOf("ASYNC_MASTER", "SYNC_MASTER"));

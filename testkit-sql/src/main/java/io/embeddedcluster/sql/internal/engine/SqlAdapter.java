@@ -154,10 +154,11 @@ final class SqlAdapter extends SystemAdapter {
         return traffic().role(api) != RequestRole.NONE;
     }
 
-    // Reference databases#in-an-exploration: An exploration tries the fault `read-only` only if you [add it with
-    // `also`](../explore.md#choose-the-faults), because only some databases fail over in this way. The fault comes
-    // after a COMMIT. It proves something only if a connection from before the fault writes again. If this does not
-    // happen within 10 s, the run is [not judged](../explore-results.md#not-judged).
+    // Reference databases#in-an-exploration: The fault `read-only` imitates a failover after which the open connections
+    // are read-only. An exploration tries it only if you [add it with `also`](../explore.md#choose-the-faults), because
+    // only some databases fail over in this way. The fault comes after a COMMIT. If your application does not write on
+    // one of these connections within 10 s, it never meets the fault, and the run is [not
+    // judged](../explore-results.md#not-judged).
     /** A failover proves nothing unless an old connection writes again. */
     private void failOver(FaultContext context) {
         engine.failOver(context::isClosed);
@@ -166,8 +167,9 @@ final class SqlAdapter extends SystemAdapter {
         context.reportTarget(engine.hasRefusedWrite());
     }
 
-    // Reference databases#in-an-exploration: In a bug report, "call 2" means that the fault has hit the second
-    // occurrence of a request. For a database error, only the occurrences that could get this error count.
+    // Reference databases#in-an-exploration: In a bug report, "call 2" means that the fault has hit a request when your
+    // application sent it for the second time. For a database error, the testkit counts only the calls that could get
+    // this error.
     // Reference databases#in-an-exploration: An exploration injects `deadlock` only at a statement that locks existing
     // rows, and only if its transaction has already written or locked another row.
     // Reference databases#in-an-exploration: A real conflict needs two writers. So a run with the fault `deadlock` or

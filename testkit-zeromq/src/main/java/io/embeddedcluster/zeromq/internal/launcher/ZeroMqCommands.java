@@ -53,9 +53,8 @@ record ZeroMqCommands(ZeroMqLink link) {
         return CHOICES.apply(words.subList(firstChoiceIndex, words.size()), over(words.get(0)));
     }
 
-    // Reference zeromq#commands-of-the-stand-alone-program: In a command, `feed->client` gives the direction of the
-    // messages. `feed`, the proxy's name, stands for the socket that binds. `client` stands for the sockets that
-    // connect.
+    // Reference zeromq#commands-of-the-stand-alone-program: For the messages to the socket that binds, write
+    // `client->feed` in a command.
     /** The sockets that connect are the clients, and the name of the link stands for the socket that binds. */
     private ZeroMqMessageFaults over(String arrow) {
         ZeroMqMessageFaults both = link.faults().message();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 // Reference kafka#metadata: One of our brokers is the controller, and `cluster.controller()` returns this broker. As
-// with KRaft, the `controller_id` that clients see names any running broker, which forwards their requests to the
-// controller. With a `kafkaVersion` up to 3.9, `controller_id` names the true controller.
+// with KRaft, clients can see any running broker in the field `controller_id`. This broker forwards the requests of the
+// clients to the controller. With a `kafkaVersion` up to 3.9, `controller_id` names the true controller.
 /**
  * Chooses the broker that a response names as the controller. The controllers of a KRaft cluster serve no clients, so Kafka names any running
  * broker, which forwards the requests. With ZooKeeper, it names the true controller.

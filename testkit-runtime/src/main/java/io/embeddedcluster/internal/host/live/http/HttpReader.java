@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 public final class HttpReader {
 
     /**
-     * The size of the first line, and of the headers, of an HTTP request or response that the testkit's proxy in front
-     * of your HTTP stub can decode. After a larger line or larger headers, the proxy only forwards the bytes of this
+     * The size of the headers of an HTTP request or response. Its first line may have the same size. After larger
+     * headers or a larger line, the testkit's proxy in front of your HTTP stub only forwards the bytes of this
      * connection, so faults can no longer hit individual requests.
      */
     @Limit("HTTP links")
