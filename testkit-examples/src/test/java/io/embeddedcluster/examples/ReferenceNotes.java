@@ -46,7 +46,7 @@ final class ReferenceNotes {
     void read(String source) {
         NOTE.matcher(source).results().forEach(note -> {
             String text = note.group(2).replaceAll("\n *// ", " ");
-            unplaced.computeIfAbsent(new Place(note.group(1), text.contains(BETWEEN_CELLS)), _ -> new ArrayList<>())
+            unplaced.computeIfAbsent(new Place(note.group(1), text.contains(BETWEEN_CELLS)), place -> new ArrayList<>())
                     .add(text);
         });
     }
