@@ -10,7 +10,10 @@ import io.embeddedcluster.fault.Fault;
 public interface MomentFaults {
 
     /**
-     * Selects at which occurrence of the moment the fault comes.
+     * Selects at which occurrence of the moment the fault comes. To hit several occurrences, inject one fault for each.
+     *
+     * <p>A fault counts only the occurrences at which it can come. For example, {@code lose-answer} needs an answer of the
+     * server, so it does not count a request that {@code lose-request} or {@code answer-503} has kept from the server.
      *
      * @param number from 1, which is the default
      */
