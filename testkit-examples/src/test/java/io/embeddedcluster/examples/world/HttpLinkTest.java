@@ -3,6 +3,7 @@ package io.embeddedcluster.examples.world;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -286,6 +287,18 @@ class HttpLinkTest {
 
         assertThat(send(repeat).body()).isEqualTo("answer 1 ");
         assertThat(send(repeat).body()).isEqualTo("answer 2 ");
+    }
+
+    @Test
+    void lostAnswerCountsOnlyTheCallsThatReachTheStub() throws Exception {
+        world.faults().at("POST /payments").onCall(1).inject("answer-503");
+        world.faults().at("POST /payments").onCall(2).inject("answer-503");
+        world.faults().at("POST /payments").onCall(1).inject("lose-answer");
+
+        assertThat(send(request("POST", "/payments", "o1")).statusCode()).isEqualTo(503);
+        assertThat(send(request("POST", "/payments", "o2")).statusCode()).isEqualTo(503);
+        assertThatThrownBy(() -> send(request("POST", "/payments", "o3"))).isInstanceOf(IOException.class);
+        assertThat(send(request("POST", "/payments", "o4")).statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  */
 final class Highlights {
 
-    private static final String HEAD = "| | Testkit | Other project | Its name and size | Measured JVMs |\n|---|--:|--:|---|--:|\n";
+    private static final String HEAD =
+            "| | Testkit | Other project | Its name and size | Measured JVMs |\n|---|--:|--:|---|--:|\n";
 
     /**
      * @param words what the highlights call the line

@@ -1,8 +1,8 @@
 package io.embeddedcluster.internal.explore.plan;
 
-import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.catalog.FaultType;
 import io.embeddedcluster.internal.catalog.RequestRole;
+import io.embeddedcluster.internal.config.Limit;
 import io.embeddedcluster.internal.explore.plan.Case.Position;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Moment;
 import io.embeddedcluster.internal.explore.plan.count.MomentCounts.Option;
