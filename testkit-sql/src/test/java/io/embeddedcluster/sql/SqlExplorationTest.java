@@ -27,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +108,64 @@ class SqlExplorationTest {
                         "The testkit has not created the database behind db")
                 .doesNotContain("serialization-failure", "Empty")
                 .doesNotContainPattern("passed: .*read-only \\[[^]]*3]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2, true", "1, 2, false", "2, 1, false"})
+    void deadlockOnASharedConnectionIsABugOnlyIfTwoThreadsCouldOverlap(int threads, int connections, boolean isBug) {
+        String summary = summary(
+                TurnsTestCase.class,
+                Map.of(
+                        "turns.threads",
+                        String.valueOf(threads),
+                        "turns.connections",
+                        String.valueOf(connections),
+                        "embeddedcluster.explore.except",
+                        ONLY_STATEMENTS + ",lose,session,long,SELECT"));
+
+        assertThat(summary).contains("deadlock", isBug ? " 1 with a bug, " : " 0 with a bug, ");
+    }
+
+    /** Threads take turns on the first connection of a pool, and ignore an error. */
+    @EmbeddedCluster(brokers = 0, quorum = 1)
+    static class TurnsTestCase {
+        private int threadCount;
+        private int connectionCount;
+
+        @RegisterExtension
+        final BeforeEachCallback settings = context -> {
+            threadCount = context.getConfigurationParameter("turns.threads", Integer::valueOf)
+                    .orElseThrow();
+            connectionCount = context.getConfigurationParameter("turns.connections", Integer::valueOf)
+                    .orElseThrow();
+        };
+
+        @ExploreTest
+        void test(World world) throws Exception {
+            SqlLink db = Sql.postgres(
+                    world, "db", "create table orders (id int)", "create table stock as select 10 as amount");
+            Effects<String> accepted = world.effects("accepted");
+            List<Client> pool = Stream.generate(() -> new Client(db.jdbcUrl()))
+                    .limit(connectionCount)
+                    .toList();
+            List<ExecutorService> threads = Stream.generate(Executors::newSingleThreadExecutor)
+                    .limit(threadCount)
+                    .toList();
+            try {
+                for (int order = 0; order < 2; order++) {
+                    accepted.accept(String.valueOf(order));
+                    String insert = "insert into orders values (" + order + ")";
+                    threads.get(order % threadCount)
+                            .submit(() -> pool.getFirst()
+                                    .outcomes("begin", insert, "update stock set amount = amount - 1", "COMMIT"))
+                            .get(30, TimeUnit.SECONDS);
+                }
+            } finally {
+                threads.forEach(ExecutorService::shutdownNow);
+                pool.forEach(Client::close);
+            }
+            db.rows("select id from orders").check().happenedOnceFor(accepted);
+        }
     }
 
     @Test

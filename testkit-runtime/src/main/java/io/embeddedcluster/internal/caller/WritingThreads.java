@@ -2,11 +2,14 @@ package io.embeddedcluster.internal.caller;
 
 import io.embeddedcluster.internal.catalog.LongFaults;
 import io.embeddedcluster.internal.edge.EdgeRequest;
+import io.embeddedcluster.internal.fault.ClusterParts;
 import io.embeddedcluster.internal.host.UninterruptibleWait;
 import io.embeddedcluster.internal.moment.CallingThreads;
 import io.embeddedcluster.internal.moment.Occurrence;
 import io.embeddedcluster.internal.source.TestStack;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,8 +37,23 @@ final class WritingThreads implements CallingThreads {
     private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> listenersToTest = new CopyOnWriteArrayList<>();
     private final Map<Thread, CountDownLatch> stopped = new ConcurrentHashMap<>();
-    private Optional<Thread> firstWorker = Optional.empty();
-    private boolean hasSecondWorker;
+    private final Rivals workers = new Rivals();
+    private final Map<ClusterParts, Rivals> writers = new HashMap<>();
+
+    /** Learns whether a set of threads has more than one member. */
+    private static final class Rivals {
+        private final Set<Thread> firstTwo = new HashSet<>();
+
+        void add(Thread thread) {
+            if (!areSeveral()) {
+                firstTwo.add(thread);
+            }
+        }
+
+        boolean areSeveral() {
+            return firstTwo.size() > 1;
+        }
+    }
 
     /** The present thread begins a call with these names. It can stand still here. */
     void calls(Set<String> names, List<StackTraceElement> stack) {
@@ -95,8 +113,7 @@ final class WritingThreads implements CallingThreads {
     }
 
     private synchronized void noteWorker() {
-        firstWorker = firstWorker.or(() -> Optional.of(Thread.currentThread()));
-        hasSecondWorker |= !firstWorker.equals(Optional.of(Thread.currentThread()));
+        workers.add(Thread.currentThread());
     }
 
     @Override
@@ -129,7 +146,21 @@ final class WritingThreads implements CallingThreads {
 
     @Override
     public synchronized boolean areSeveral() {
-        return hasSecondWorker;
+        return workers.areSeveral();
+    }
+
+    @Override
+    public synchronized void noteWrite(Occurrence write) {
+        writerOf(write.request()).ifPresent(writersOf(write)::add);
+    }
+
+    @Override
+    public synchronized boolean haveSeveralWritten(Occurrence occurrence) {
+        return writersOf(occurrence).areSeveral();
+    }
+
+    private Rivals writersOf(Occurrence occurrence) {
+        return writers.computeIfAbsent(occurrence.member(), member -> new Rivals());
     }
 
     @Override

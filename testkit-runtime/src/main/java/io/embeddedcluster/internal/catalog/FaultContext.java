@@ -20,6 +20,9 @@ public interface FaultContext {
     /** {@return the instance of the moment, for a fault that needs an instance} */
     Instance instance();
 
+    /** {@return whether several threads of the application have written to this system} Only the agent sees them, and only on blocking sockets. */
+    boolean hasSeveralWritingThreads();
+
     /** Lets the request, the response or the effect go on. */
     void release();
 

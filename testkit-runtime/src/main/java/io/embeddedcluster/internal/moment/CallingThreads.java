@@ -23,6 +23,12 @@ public interface CallingThreads {
     /** {@return whether several threads have worked, so that a thread can overtake another thread} */
     boolean areSeveral();
 
+    /** Notes the thread of a write that has just arrived, if this thread has sent it on a blocking socket. */
+    void noteWrite(Occurrence write);
+
+    /** {@return whether several threads have written to the system of an occurrence} The thread of the test does not count. */
+    boolean haveSeveralWritten(Occurrence occurrence);
+
     /**
      * Shows the calls of the place {@link Place#CALL} to a listener, on the calling thread, and returns a function that ends this.
      *

@@ -122,6 +122,14 @@ final class HeldMoment implements FaultContext {
     }
 
     @Override
+    public boolean hasSeveralWritingThreads() {
+        return moments.callers()
+                .threads()
+                .filter(threads -> threads.haveSeveralWritten(occurrence))
+                .isPresent();
+    }
+
+    @Override
     public void release() {
         held.release();
         released.countDown();

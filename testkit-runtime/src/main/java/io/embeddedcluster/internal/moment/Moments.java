@@ -324,6 +324,9 @@ public final class Moments implements AutoCloseable {
             }
             Occurrence call = occurrence(request, role, side);
             Occurrence occurrence = call.by(callers.of(call), callers.methodsOf(call));
+            if (role.isWrite() && side == FaultType.Side.BEFORE) {
+                callers.threads().ifPresent(threads -> threads.noteWrite(occurrence));
+            }
             if (request.isInVain()) {
                 listeners.forEach(listener -> listener.inVain(occurrence));
             }

@@ -174,13 +174,14 @@ final class SqlAdapter extends SystemAdapter {
     // rows, and only if its transaction has already written or locked another row.
     // Reference databases#in-an-exploration: A real conflict needs two writers. So a run with the fault `deadlock` or
     // `serialization-failure` [counts as passed or as a bug](../explore-results.md#not-judged) only if two connections
-    // have written before the fault.
+    // have written before the fault. Two threads that have taken turns on one connection count too, if the database
+    // has had a second connection.
     /** A conflict needs a second writer. */
     private FaultType conflict(String name, String story, SqlError error, Predicate<EdgeRequest> isLikely) {
         return FaultType.before(name, 3, story, this::isStatement)
                 .onlyAt(isLikely.and(SqlMoment.canFailWith(error)))
                 .decides(new Verdict.AnswerWithError(error.name()))
                 .with(NEEDS_NO_RECONNECT)
-                .does(context -> context.reportTarget(engine.hasSeveralWriters()));
+                .does(context -> context.reportTarget(engine.canHaveConflict(context.hasSeveralWritingThreads())));
     }
 }

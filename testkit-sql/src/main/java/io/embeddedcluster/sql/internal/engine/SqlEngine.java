@@ -150,8 +150,9 @@ public final class SqlEngine extends LiveEngine {
         return slot.ask("look for a refused write", SqlNode::hasRefusedWrite).orElse(false);
     }
 
-    boolean hasSeveralWriters() {
-        return slot.ask("count its writers", SqlNode::hasSeveralWriters).orElse(false);
+    boolean canHaveConflict(boolean hasSeveralThreads) {
+        return slot.ask("count its writers", node -> node.canHaveConflict(hasSeveralThreads))
+                .orElse(false);
     }
 
     // Reference databases#tls: The proxy cannot read a connection with TLS, compression or replication. It passes the

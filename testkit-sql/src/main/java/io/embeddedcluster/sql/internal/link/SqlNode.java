@@ -33,6 +33,7 @@ public final class SqlNode implements NodeProgram {
     private final Set<String> facts = new LinkedHashSet<>();
     private Optional<String> useOfClock = Optional.empty();
     private boolean hasRefusedWrite;
+    private int connectionCount;
     private Optional<OwnPostgres> ownPostgres = Optional.empty();
 
     /** Says for each failover whether it is over. */
@@ -56,7 +57,10 @@ public final class SqlNode implements NodeProgram {
 
     @Override
     public void start() {
-        host.network().listen(client -> new SqlConnection(this, client).open());
+        host.network().listen(client -> {
+            connectionCount++;
+            return new SqlConnection(this, client).open();
+        });
     }
 
     // Reference databases#faults-by-name: `read-only` | `failOver()` | imitates a failover after which the open
@@ -139,9 +143,17 @@ public final class SqlNode implements NodeProgram {
         }
     }
 
-    /** {@return whether two connections have sent writes} */
-    public boolean hasSeveralWriters() {
+    private boolean hasSeveralWriters() {
         return firstWriters.size() > 1;
+    }
+
+    /**
+     * {@return whether two transactions that write could be open at the same time}
+     *
+     * @param hasSeveralThreads whether several threads have written. A pool gives them the same connection as long as they take turns
+     */
+    public boolean canHaveConflict(boolean hasSeveralThreads) {
+        return hasSeveralWriters() || (hasSeveralThreads && connectionCount > 1);
     }
 
     @Override
