@@ -82,12 +82,13 @@ record Replacement(TestContext test, ApplicationBeans first) {
     // Reference spring#a-new-context: The testkit injects the beans of the new Spring context into the fields of the
     // test. After the test method, the old and the new context close.
     // Reference spring#a-new-context: the test keeps a bean of the old context in a parameter, in a final field or as a
-    // spy, or has put values into a bean of the application | The test depends on the old beans, so its failure proves
-    // nothing. The testkit reports no bug, and lists the run as ["not judged"](../explore-results.md#not-judged)
+    // spy. Or a `@BeforeEach` method has put values into a bean of the application | The test depends on the old beans,
+    // so its failure proves nothing. The testkit reports no bug, and lists the run as ["not
+    // judged"](../explore-results.md#not-judged)
     // Reference spring#a-new-context: the test method copies a bean into a local variable | The variable still has the
     // old bean, so you can get a false bug report. Use the bean through its field
-    // Reference spring#a-new-context: the test method passes values to a bean | The new bean lacks these values, so you
-    // can get a false bug report. Put them into [a bean that belongs to the test](#beans-of-the-test)
+    // Reference spring#a-new-context: the test method itself puts values into a bean | The new bean lacks these values,
+    // so you can get a false bug report. Put them into [a bean that belongs to the test](#beans-of-the-test)
     /** A nested test also uses the fields of its enclosing instances. */
     private static void inject(Object instance, ApplicationBeans second) {
         second.factory().autowireBeanProperties(instance, AutowireCapableBeanFactory.AUTOWIRE_NO, false);

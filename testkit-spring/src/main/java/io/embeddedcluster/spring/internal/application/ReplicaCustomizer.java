@@ -149,7 +149,7 @@ record ReplicaCustomizer(
     // Reference spring#the-second-replica: mocks, and [the beans that belong to the test](#beans-of-the-test) | Both
     // contexts share them, so they see the work and the events of both copies
     // Reference spring#the-second-replica: the application's own beans, and all other beans that the contexts do not
-    // share | The second context creates them anew. Your `ApplicationRunner` and `CommandLineRunner` beans run again,
+    // share | The second context creates its own. Your `ApplicationRunner` and `CommandLineRunner` beans run again,
     // as in production
     /** A processor acts only in its own context. */
     private Stream<String> sharedNames() {
