@@ -40,9 +40,9 @@ import io.embeddedcluster.internal.kafka.wire.message.ApiVersionsResponse;
 import io.embeddedcluster.internal.zookeeper.config.QuorumConfig;
 import io.embeddedcluster.internal.zookeeper.handler.Handlers;
 import io.embeddedcluster.internal.zookeeper.wire.OpCode;
+import io.embeddedcluster.support.GeneratedFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -96,12 +96,12 @@ class ReferenceTest {
 
     @Test
     void theCatalogueOfKafkaMatchesTheCode() throws IOException {
-        assertMatches("kafka-catalogue.md", page());
+        GeneratedFiles.assertMatches(FOLDER.resolve("kafka-catalogue.md"), page());
     }
 
     @Test
     void theFaultsMatchTheCode() throws IOException {
-        assertMatches("faults.md", """
+        GeneratedFiles.assertMatches(FOLDER.resolve("faults.md"), """
                 # Methods that inject faults
 
                 `cluster.faults()` returns a `Faults`, which also has the methods of `ClusterFaults`.
@@ -113,19 +113,7 @@ class ReferenceTest {
 
     @Test
     void theLimitsMatchTheCode() throws IOException {
-        assertMatches("limits.md", LimitsPage.text());
-    }
-
-    private static void assertMatches(String name, String page) throws IOException {
-        Path file = FOLDER.resolve(name);
-        if (System.getProperty("reference.rewrite") != null) {
-            Files.writeString(file, page);
-        }
-
-        assertThat(file)
-                .as("the page that matches the code; run this test with -Dreference.rewrite to write it")
-                .usingCharset(StandardCharsets.UTF_8)
-                .hasContent(page);
+        GeneratedFiles.assertMatches(FOLDER.resolve("limits.md"), LimitsPage.text());
     }
 
     @Test

@@ -19,8 +19,8 @@ class FaultsPageTest {
         Set<String> documented = DocumentedFaults.names();
         String sources = sourcesOfFaults();
 
-        assertThat(documented).containsAll(find("FaultType\\.(?:before|after)\\(\\s*\"([a-z-]+)\",", sources));
-        assertThat(find("\"([a-z-]+)\"", sources)).containsAll(documented);
+        assertThat(documented).containsAll(find("FaultType\\.(?:before|after)\\(\\s*\"([a-z0-9-]+)\",", sources));
+        assertThat(find("\"([a-z0-9-]+)\"", sources)).containsAll(documented);
     }
 
     private static String sourcesOfFaults() throws IOException {

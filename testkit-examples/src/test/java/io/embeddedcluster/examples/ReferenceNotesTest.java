@@ -3,8 +3,8 @@ package io.embeddedcluster.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.embeddedcluster.support.GeneratedFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,14 +24,7 @@ class ReferenceNotesTest {
 
         for (Path page : Repository.pagesOfNotes()) {
             String name = page.getFileName().toString().replace(".md", "");
-            String expected = notes.fill(name, Files.readString(page));
-            if (System.getProperty("reference.rewrite") != null) {
-                Files.writeString(page, expected);
-            }
-            assertThat(page)
-                    .as("%s; change the comments in the code, and run this test with -Dreference.rewrite", page)
-                    .usingCharset(StandardCharsets.UTF_8)
-                    .hasContent(expected);
+            GeneratedFiles.assertMatches(page, notes.fill(name, Files.readString(page)));
         }
         notes.assertAllArePlaced();
     }

@@ -2,9 +2,9 @@ package io.embeddedcluster.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.support.GeneratedFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -32,13 +32,7 @@ class RedisReferenceTest {
 
     @Test
     void thePageMatchesTheServer() throws IOException {
-        String expected = BEGINNING + part();
-        if (System.getProperty("reference.rewrite") != null) {
-            Files.writeString(PAGE, expected);
-        }
-        assertThat(Files.readString(PAGE))
-                .as("the page that matches the server; run this test with -Dreference.rewrite to write it")
-                .isEqualTo(expected);
+        GeneratedFiles.assertMatches(PAGE, BEGINNING + part());
     }
 
     @Test
@@ -58,11 +52,8 @@ class RedisReferenceTest {
             }
         }
         String expected = kinds.entrySet().stream().map(entry -> entry + "\n").collect(Collectors.joining());
-        if (System.getProperty("reference.rewrite") != null) {
-            Files.writeString(NAMES, expected);
-        }
 
-        assertThat(NAMES).hasContent(expected);
+        GeneratedFiles.assertMatches(NAMES, expected);
     }
 
     private static String part() throws IOException {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class DocumentedFaults {
 
     private static final Pattern SECTION = Pattern.compile("(?s)\n## Faults by name\n.*?(?:\n## |\\z)");
-    private static final Pattern NAME = Pattern.compile("(?<=\\||`,) `([a-z-]+)`(?=,| \\|)");
+    private static final Pattern NAME = Pattern.compile("(?<=\\||`,) `([a-z][a-z0-9-]*)`(?=,| \\|)");
 
     private DocumentedFaults() {}
 
