@@ -3,7 +3,6 @@ package io.embeddedcluster.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,9 +16,8 @@ public final class GeneratedFiles {
         if (System.getProperty("reference.rewrite") != null) {
             Files.writeString(file, expected);
         }
-        assertThat(file)
+        assertThat(Files.readString(file))
                 .as("%s comes from the code; to write it again, run this test with -Dreference.rewrite", file)
-                .usingCharset(StandardCharsets.UTF_8)
-                .hasContent(expected);
+                .isEqualTo(expected);
     }
 }
