@@ -30,6 +30,7 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -248,14 +249,22 @@ class AclTest {
     }
 
     @Test
-    void moreAclsThanFitIntoAZnodeAreRefused() {
+    void nineThousandAclsComeAndGoInOneRequestAndMoreAreRefused() throws Exception {
         try (Cluster cluster = builder().start();
                 Admin admin = Admin.create(cluster.clientProperties("admin"))) {
-            List<AclBinding> many = IntStream.range(0, 9_000)
+            List<AclBinding> many = IntStream.range(0, 10_000)
                     .mapToObj(i -> reading("shop", "topic-" + i))
                     .toList();
+            admin.createAcls(many.subList(0, 9_000)).all().get();
             assertThatThrownBy(() -> admin.createAcls(many).all().get())
                     .hasCauseInstanceOf(PolicyViolationException.class);
+            cluster.rollingRestart();
+            assertThat(cluster.users().acls("shop")).hasSize(9_001);
+
+            admin.deleteAcls(List.of(new AclBindingFilter(
+                            ResourcePatternFilter.ANY, many.getFirst().entry().toFilter())))
+                    .all()
+                    .get();
             assertThat(cluster.users().acls("shop")).containsExactly("write topic orders");
         }
     }

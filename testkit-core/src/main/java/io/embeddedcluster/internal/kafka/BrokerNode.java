@@ -225,14 +225,11 @@ public final class BrokerNode {
         dispatcher = new RequestDispatcher(host, id -> watcher.image().topic(id).map(TopicImage::name));
         dispatcher.imitate(spec.config().release());
         dispatcher.serveListeners(registration.ports());
-        credentials = new ScramStore(host, tree, spec.login().users());
-        if (!spec.login().mechanisms().isEmpty()) {
-            credentials.watch(this::securityRead);
-        }
+        credentials = new ScramStore(host, tree, spec.login().users(), this::securityRead);
         dispatcher.requireLogin(spec.login().with(credentials));
         acls = spec.config().hasAuthorizer() ? new AclStore(host, tree, this::securityRead) : null;
         if (acls != null) {
-            dispatcher.requireRights(new Authorizer(host, spec.config(), acls::all));
+            dispatcher.requireRights(new Authorizer(host, spec.config(), acls.all()));
         }
         quotas = new QuotaStore(host, tree, this::securityRead);
         dispatcher.throttleClients(new QuotaAccounts(host, spec.config(), quotas));
@@ -355,7 +352,7 @@ public final class BrokerNode {
 
     private void imageChanged(MetadataImage image) {
         boolean isReady = registrar.isRegistered()
-                && !credentials.isLoading()
+                && credentials.isLoaded()
                 && (acls == null || acls.isLoaded())
                 && quotas.isLoaded()
                 && image.isAlive(spec.nodeId())

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -43,7 +44,7 @@ final class BrokerAcls implements UserAcls {
 
     void add(List<Acl> acls) {
         change("create ACLs", (store, done) -> store.add(acls, done));
-        awaitBrokers("has the new ACLs", known -> AclStore.missing(known, acls).isEmpty());
+        awaitBrokers("has the new ACLs", known -> known.containsAll(acls));
     }
 
     @Override
@@ -63,7 +64,7 @@ final class BrokerAcls implements UserAcls {
         change(
                 "read the ACLs",
                 (store, done) -> store.add(List.of(), error -> {
-                    read.set(store.all());
+                    read.set(List.copyOf(store.all()));
                     done.accept(error);
                 }));
         return Objects.requireNonNull(read.get());
@@ -106,7 +107,7 @@ final class BrokerAcls implements UserAcls {
     }
 
     /** A broker without a connection to the quorum learns of the change when it is connected again. */
-    private void awaitBrokers(String what, Predicate<List<Acl>> isChanged) {
+    private void awaitBrokers(String what, Predicate<Set<Acl>> isChanged) {
         cluster.live()
                 .await(
                         "every broker " + what,

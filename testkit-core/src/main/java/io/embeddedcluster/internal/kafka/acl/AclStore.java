@@ -2,22 +2,20 @@ package io.embeddedcluster.internal.kafka.acl;
 
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.model.ApiError;
-import io.embeddedcluster.internal.kafka.model.ErrorCode;
-import io.embeddedcluster.internal.kafka.znode.WatchedZnode;
+import io.embeddedcluster.internal.kafka.znode.WatchedMap;
 import io.embeddedcluster.internal.kafka.znode.ZnodePaths;
 import io.embeddedcluster.internal.kafka.znode.ZnodeStore;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
- * The ACLs of the cluster as one broker knows them. They are in one znode.
+ * The ACLs of the cluster as one broker knows them.
  *
  * <p>Threading: the broker's event loop.
  */
@@ -25,27 +23,27 @@ public final class AclStore {
 
     private final Host host;
     private final ZnodeStore tree;
-    private final WatchedZnode<Acl> znode;
+    private final WatchedMap<Acl, Acl> acls;
 
     /**
      * Begins to watch when the broker connects to the quorum.
      *
-     * @param whenRead runs each time that the ACLs have been read
+     * @param whenLoaded runs each time that all ACLs have been read
      */
-    public AclStore(Host host, ZnodeStore tree, Runnable whenRead) {
+    public AclStore(Host host, ZnodeStore tree, Runnable whenLoaded) {
         this.host = host;
         this.tree = tree;
-        this.znode = new WatchedZnode<>(host, tree, ZnodePaths.CONFIG_ACLS, new AclFormat(), whenRead);
+        this.acls = new WatchedMap<>(host, tree, ZnodePaths.CONFIG_ACLS, new AclFormat(), whenLoaded);
     }
 
-    /** {@return all ACLs, oldest first} */
-    public List<Acl> all() {
-        return znode.content();
+    /** {@return a view of all ACLs} */
+    public Set<Acl> all() {
+        return acls.content().keySet();
     }
 
     /** {@return whether the ACLs have been read; before this, the broker must not serve clients} */
     public boolean isLoaded() {
-        return znode.isLoaded();
+        return acls.isLoaded();
     }
 
     /** {@return whether the broker is connected to the quorum, so that it learns of changes} */
@@ -59,32 +57,12 @@ public final class AclStore {
      * @param callback gets the result once. After a success, this broker obeys the ACLs
      */
     public void add(List<Acl> added, Consumer<ApiError> callback) {
-        znode.change(before -> with(before, added), (result, before) -> {
-            if (result.error() == ErrorCode.NONE) {
-                record("acl-created", all().subList(before.size(), all().size()));
-            }
+        Map<Acl, Optional<Acl>> wanted = new LinkedHashMap<>();
+        added.forEach(acl -> wanted.put(acl, Optional.of(acl)));
+        acls.change(() -> wanted, (result, change) -> {
+            record("acl-created", change.added());
             callback.accept(result);
         });
-    }
-
-    private static List<Acl> with(List<Acl> known, List<Acl> added) {
-        List<Acl> all = new ArrayList<>(known);
-        all.addAll(missing(known, added));
-        return all;
-    }
-
-    /** {@return the wanted ACLs that are not known, in their order} */
-    public static Set<Acl> missing(List<Acl> known, List<Acl> wanted) {
-        Set<Acl> missing = new LinkedHashSet<>(wanted);
-        // Names are quicker to compare than whole ACLs.
-        Set<String> names =
-                wanted.stream().map(acl -> acl.pattern().name()).collect(Collectors.toCollection(LinkedHashSet::new));
-        for (Acl acl : known) {
-            if (names.contains(acl.pattern().name())) {
-                missing.remove(acl);
-            }
-        }
-        return missing;
     }
 
     /**
@@ -93,43 +71,50 @@ public final class AclStore {
      * @param callback gets the result once, with the removed ACLs. After a success, this broker no longer obeys them
      */
     public void remove(Predicate<Acl> isRemoved, BiConsumer<ApiError, List<Acl>> callback) {
-        znode.change(before -> before.stream().filter(isRemoved.negate()).toList(), (result, before) -> {
-            List<Acl> removed = result.error() == ErrorCode.NONE
-                    ? before.stream().filter(isRemoved).toList()
-                    : List.of();
-            record("acl-deleted", removed);
-            callback.accept(result, removed);
+        acls.change(() -> without(isRemoved), (result, change) -> {
+            record("acl-deleted", change.removed());
+            callback.accept(result, change.removed());
         });
     }
 
-    private void record(String kind, List<Acl> acls) {
-        acls.forEach(acl -> host.journal().record(kind, "principal=" + acl.principal() + " acl=" + AclText.of(acl)));
+    private Map<Acl, Optional<Acl>> without(Predicate<Acl> isRemoved) {
+        Map<Acl, Optional<Acl>> wanted = new LinkedHashMap<>();
+        all().stream().filter(isRemoved).forEach(acl -> wanted.put(acl, Optional.empty()));
+        return wanted;
     }
 
-    private static final class AclFormat implements WatchedZnode.Format<Acl> {
+    private void record(String kind, List<Acl> changed) {
+        changed.forEach(acl -> host.journal().record(kind, "principal=" + acl.principal() + " acl=" + AclText.of(acl)));
+    }
+
+    private static final class AclFormat implements WatchedMap.Format<Acl, Acl> {
 
         @Override
-        public void write(Acl acl, BiConsumer<String, String> fields) {
-            fields.accept("type", acl.pattern().kind().name());
-            fields.accept("name", acl.pattern().name());
-            fields.accept("prefixed", Boolean.toString(acl.pattern().isPrefix()));
-            fields.accept("principal", acl.principal());
-            fields.accept("host", acl.host());
-            fields.accept("operation", acl.operation().name());
-            fields.accept("allow", Boolean.toString(acl.isAllowed()));
+        public Acl key(Acl acl) {
+            return acl;
         }
 
         @Override
-        public Acl read(UnaryOperator<String> fields) {
+        public List<String> fields(Acl acl) {
+            return List.of(
+                    acl.pattern().kind().name(),
+                    acl.pattern().name(),
+                    Boolean.toString(acl.pattern().isPrefix()),
+                    acl.principal(),
+                    acl.host(),
+                    acl.operation().name(),
+                    Boolean.toString(acl.isAllowed()));
+        }
+
+        @Override
+        public Acl read(List<String> fields) {
             return new Acl(
                     new ResourcePattern(
-                            ResourceKind.valueOf(fields.apply("type")),
-                            fields.apply("name"),
-                            Boolean.parseBoolean(fields.apply("prefixed"))),
-                    fields.apply("principal"),
-                    fields.apply("host"),
-                    Operation.valueOf(fields.apply("operation")),
-                    Boolean.parseBoolean(fields.apply("allow")));
+                            ResourceKind.valueOf(fields.get(0)), fields.get(1), Boolean.parseBoolean(fields.get(2))),
+                    fields.get(3),
+                    fields.get(4),
+                    Operation.valueOf(fields.get(5)),
+                    Boolean.parseBoolean(fields.get(6)));
         }
     }
 }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Set;
 
 /**
  * The rules of Kafka's {@code StandardAuthorizer}. A super user may do everything. For other users, an ACL that denies has priority over an
@@ -28,14 +28,14 @@ public final class Authorizer {
     private static final String UNMENTIONED_TOPIC = "hardcode";
 
     private final Host host;
-    private final Supplier<List<Acl>> acls;
+    private final Set<Acl> acls;
     private final List<String> superUsers;
     private final boolean allowsWithoutAcl;
     private final boolean hasRanges;
     private final Map<String, Long> journaledNanos = new LinkedHashMap<>();
 
-    /** Makes the authorizer of a broker with these configs. */
-    public Authorizer(Host host, BrokerConfig config, Supplier<List<Acl>> acls) {
+    /** Makes the authorizer of a broker with these configs, and with a view of its ACLs. */
+    public Authorizer(Host host, BrokerConfig config, Set<Acl> acls) {
         this.host = host;
         this.acls = acls;
         this.hasRanges = config.release().hasAclRanges();
@@ -60,7 +60,7 @@ public final class Authorizer {
         public boolean allows(Operation operation, ResourceKind kind, String name) {
             boolean hasAcl = false;
             boolean isAllowed = false;
-            for (Acl acl : acls.get()) {
+            for (Acl acl : acls) {
                 if (acl.pattern().kind() == kind && acl.pattern().covers(name)) {
                     hasAcl = true;
                     if (acl.decides(operation) && acl.isFor(caller, hasRanges)) {
@@ -76,7 +76,7 @@ public final class Authorizer {
 
         @Override
         public boolean allowsWritingToSomeTopic() {
-            List<Acl> own = acls.get().stream()
+            List<Acl> own = acls.stream()
                     .filter(acl -> acl.pattern().kind() == ResourceKind.TOPIC
                             && acl.decides(Operation.WRITE)
                             && acl.isFor(caller, hasRanges))

@@ -1,10 +1,10 @@
 package io.embeddedcluster.internal.kafka.login;
 
-import io.embeddedcluster.internal.kafka.znode.WatchedZnode;
+import io.embeddedcluster.internal.kafka.znode.WatchedMap;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 
 /**
  * A credential that an administrator has set or deleted. It has priority over the password that the test has given to the user.
@@ -14,43 +14,44 @@ import java.util.function.UnaryOperator;
  */
 record AlteredCredential(String user, ScramHash hash, int revision, Optional<ScramCredential> credential) {
 
-    /** The fields in the znode. A deleted credential has 0 iterations. */
-    static final class Format implements WatchedZnode.Format<AlteredCredential> {
+    /** Each user has at most one credential for each mechanism. */
+    record Key(String user, ScramHash hash) {}
+
+    /** A deleted credential has only the first three fields. */
+    static final class Format implements WatchedMap.Format<Key, AlteredCredential> {
 
         @Override
-        public void write(AlteredCredential altered, BiConsumer<String, String> fields) {
-            fields.accept("user", altered.user);
-            fields.accept("hash", altered.hash.name());
-            fields.accept("revision", Integer.toString(altered.revision));
-            fields.accept(
-                    "iterations",
-                    altered.credential
-                            .map(ScramCredential::iterations)
-                            .orElse(0)
-                            .toString());
-            altered.credential.ifPresent(credential -> {
-                Base64.Encoder base64 = Base64.getEncoder();
-                fields.accept("salt", base64.encodeToString(credential.salt()));
-                fields.accept("stored_key", base64.encodeToString(credential.storedKey()));
-                fields.accept("server_key", base64.encodeToString(credential.serverKey()));
-            });
+        public Key key(AlteredCredential altered) {
+            return new Key(altered.user, altered.hash);
         }
 
         @Override
-        public AlteredCredential read(UnaryOperator<String> fields) {
-            Base64.Decoder base64 = Base64.getDecoder();
-            int iterations = Integer.parseInt(fields.apply("iterations"));
+        public List<String> fields(AlteredCredential altered) {
+            List<String> fields =
+                    new ArrayList<>(List.of(altered.user, altered.hash.name(), Integer.toString(altered.revision)));
+            Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+            altered.credential.ifPresent(credential -> fields.addAll(List.of(
+                    base64.encodeToString(credential.salt()),
+                    Integer.toString(credential.iterations()),
+                    base64.encodeToString(credential.storedKey()),
+                    base64.encodeToString(credential.serverKey()))));
+            return fields;
+        }
+
+        @Override
+        public AlteredCredential read(List<String> fields) {
+            Base64.Decoder base64 = Base64.getUrlDecoder();
             return new AlteredCredential(
-                    fields.apply("user"),
-                    ScramHash.valueOf(fields.apply("hash")),
-                    Integer.parseInt(fields.apply("revision")),
-                    iterations == 0
+                    fields.get(0),
+                    ScramHash.valueOf(fields.get(1)),
+                    Integer.parseInt(fields.get(2)),
+                    fields.size() == 3
                             ? Optional.empty()
                             : Optional.of(new ScramCredential(
-                                    base64.decode(fields.apply("salt")),
-                                    iterations,
-                                    base64.decode(fields.apply("stored_key")),
-                                    base64.decode(fields.apply("server_key")))));
+                                    base64.decode(fields.get(3)),
+                                    Integer.parseInt(fields.get(4)),
+                                    base64.decode(fields.get(5)),
+                                    base64.decode(fields.get(6)))));
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.embeddedcluster.internal.kafka.quota;
 
-import io.embeddedcluster.internal.kafka.znode.WatchedZnode;
+import io.embeddedcluster.internal.kafka.znode.WatchedMap;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
+import java.util.Map;
 
 /**
  * One limit for some clients.
@@ -34,26 +33,41 @@ public record Quota(QuotaEntity entity, QuotaType type, double limit) {
         return type.key() + "=" + BigDecimal.valueOf(limit).stripTrailingZeros().toPlainString() + " of " + entity;
     }
 
-    /** The fields of a quota in the znode. */
-    static final class Format implements WatchedZnode.Format<Quota> {
+    /**
+     * What a quota limits. Each key has at most one quota.
+     *
+     * @param type the name of the quota's type
+     */
+    record Key(QuotaEntity entity, String type) {}
+
+    /** The fields of a quota: the types of its entity, the user, the client id, the type and the limit. */
+    static final class Format implements WatchedMap.Format<Key, Quota> {
 
         @Override
-        public void write(Quota quota, BiConsumer<String, String> fields) {
-            fields.accept("entity", String.join(",", quota.entity.names().keySet()));
-            quota.entity.names().forEach(fields);
-            fields.accept("type", quota.type.name());
-            fields.accept("limit", Double.toString(quota.limit));
+        public Key key(Quota quota) {
+            return new Key(quota.entity, quota.type.key());
         }
 
         @Override
-        public Quota read(UnaryOperator<String> fields) {
-            List<String> types = List.of(fields.apply("entity").split(",", -1));
+        public List<String> fields(Quota quota) {
+            Map<String, String> names = quota.entity.names();
+            return List.of(
+                    String.join(" ", names.keySet()),
+                    names.getOrDefault(QuotaEntity.USER, ""),
+                    names.getOrDefault(QuotaEntity.CLIENT_ID, ""),
+                    quota.type.name(),
+                    Double.toString(quota.limit));
+        }
+
+        @Override
+        public Quota read(List<String> fields) {
+            String types = fields.getFirst();
             return new Quota(
                     new QuotaEntity(
-                            types.contains(QuotaEntity.USER) ? fields.apply(QuotaEntity.USER) : null,
-                            types.contains(QuotaEntity.CLIENT_ID) ? fields.apply(QuotaEntity.CLIENT_ID) : null),
-                    QuotaType.valueOf(fields.apply("type")),
-                    Double.parseDouble(fields.apply("limit")));
+                            types.contains(QuotaEntity.USER) ? fields.get(1) : null,
+                            types.contains(QuotaEntity.CLIENT_ID) ? fields.get(2) : null),
+                    QuotaType.valueOf(fields.get(3)),
+                    Double.parseDouble(fields.get(4)));
         }
     }
 }

@@ -3,7 +3,6 @@ package io.embeddedcluster.internal.kafka.quota;
 import io.embeddedcluster.internal.host.Host;
 import io.embeddedcluster.internal.kafka.config.BrokerConfig;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +22,6 @@ public final class QuotaAccounts {
     private final BrokerConfig config;
     private final QuotaStore store;
     private final Map<Key, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Key, Quota> quotas = new LinkedHashMap<>();
-    private List<Quota> indexed = List.of();
 
     /** Begins without usage. */
     public QuotaAccounts(Host host, BrokerConfig config, QuotaStore store) {
@@ -48,23 +45,13 @@ public final class QuotaAccounts {
     /** Returns the account of a client; null if the client has no quota of this type. */
     @Nullable
     QuotaAccount find(QuotaType type, String user, String clientId) {
-        updateIndex();
         for (QuotaEntity entity : QuotaEntity.matching(user, clientId)) {
-            Quota quota = quotas.get(new Key(type, entity));
+            Quota quota = store.find(entity, type);
             if (quota != null) {
                 return account(new Key(type, entity.sharedWith(user, clientId)), quota);
             }
         }
         return null;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // equals would compare all quotas for each request
-    private void updateIndex() {
-        if (indexed != store.all()) {
-            indexed = store.all();
-            quotas.clear();
-            indexed.forEach(quota -> quotas.put(new Key(quota.type(), quota.entity()), quota));
-        }
     }
 
     private QuotaAccount account(Key key, Quota quota) {

@@ -1,6 +1,5 @@
 package io.embeddedcluster.internal.kafka.quota;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,11 +27,5 @@ public record QuotaChange(QuotaEntity entity, String key, Optional<Quota> next) 
     /** Returns the change that removes a quota. As in Kafka, the quota need not exist, and the key can be unknown. */
     public static QuotaChange removing(QuotaEntity entity, String key) {
         return new QuotaChange(entity, key, Optional.empty());
-    }
-
-    void applyTo(List<Quota> quotas) {
-        quotas.removeIf(
-                quota -> quota.entity().equals(entity) && quota.type().key().equals(key));
-        next.ifPresent(quotas::add);
     }
 }

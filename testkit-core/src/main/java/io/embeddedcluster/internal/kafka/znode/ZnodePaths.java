@@ -29,14 +29,15 @@ public final class ZnodePaths {
     public static final String CONFIG_GROUPS = "/config/groups";
     /** The subscriptions to client metrics. Kafka 3.9 has them only in KRaft mode. */
     public static final String CONFIG_CLIENT_METRICS = "/config/client-metrics";
-    // Reference kafka#metadata: The znodes `/config/acls`, `/config/scram` and `/config/quotas` hold the ACLs,
-    // credentials and quotas, so [their size is limited](limits.md#kafka). Our brokers ignore `/config/users` and
+    // Reference kafka#metadata: The ACLs, credentials and quotas lie below the znodes `/config/acls`, `/config/scram`
+    // and
+    // `/config/quotas`, and [their size is limited](limits.md#kafka). Our brokers ignore `/config/users` and
     // `/config/clients`.
-    /** The quotas of all clients. Only our brokers have this znode. */
+    /** Has a child for each quota. Only our brokers have this znode. */
     public static final String CONFIG_QUOTAS = "/config/quotas";
-    /** All ACLs. Only our brokers have this znode. */
+    /** Has a child for each ACL. Only our brokers have this znode. */
     public static final String CONFIG_ACLS = "/config/acls";
-    /** The credentials for SCRAM. Only our brokers have this znode. */
+    /** Has a child for each credential for SCRAM. Only our brokers have this znode. */
     public static final String CONFIG_SCRAM = "/config/scram";
     /** The parent of requests from tools. */
     public static final String ADMIN = "/admin";
@@ -76,7 +77,16 @@ public final class ZnodePaths {
             List.of(CONTROLLER, CONTROLLER_EPOCH, CLUSTER_ID, FEATURE, CONFIG_QUOTAS, CONFIG_ACLS, CONFIG_SCRAM);
 
     private static final List<String> WITH_CHILDREN = List.of(
-            BROKER_IDS, TOPICS, CONFIG_TOPICS, CONFIG_BROKERS, CONFIG_GROUPS, CONFIG_CLIENT_METRICS, DELETE_TOPICS);
+            BROKER_IDS,
+            TOPICS,
+            CONFIG_TOPICS,
+            CONFIG_BROKERS,
+            CONFIG_GROUPS,
+            CONFIG_CLIENT_METRICS,
+            CONFIG_QUOTAS,
+            CONFIG_ACLS,
+            CONFIG_SCRAM,
+            DELETE_TOPICS);
 
     // Reference kafka#metadata: Our cluster marks an unregistered broker with the znode `/brokers/unregistered-N`.
     /** Begins the path of the mark of a broker that an administrator has unregistered. */

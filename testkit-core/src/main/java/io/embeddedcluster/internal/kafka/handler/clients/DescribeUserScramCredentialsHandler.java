@@ -43,8 +43,7 @@ public final class DescribeUserScramCredentialsHandler
 
     @Override
     public void handle(Request<DescribeUserScramCredentialsRequest, DescribeUserScramCredentialsResponse> request) {
-        credentials.describe(request.later(read -> read.ifPresentOrElse(
-                all -> request.respond(response(request.body().users(), all)), request::refuse)));
+        request.respond(response(request.body().users(), credentials.describe()));
     }
 
     private static DescribeUserScramCredentialsResponse response(
