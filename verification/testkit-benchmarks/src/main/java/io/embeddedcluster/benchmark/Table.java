@@ -65,7 +65,10 @@ enum Table {
 
     /** {@return whether each row gets all its rounds, however slow it is, because one JVM would show too much noise} */
     boolean needsManyJvms() {
-        return this == JMS || this == FIND || this == EXPLORE || this == DROPIN || this == SQL;
+        return switch (this) {
+            case JMS, FIND, EXPLORE, DROPIN, SQL, MAINTENANCE -> true;
+            default -> false;
+        };
     }
 
     /** {@return the number of rounds, unless an option names another number} */
@@ -73,7 +76,7 @@ enum Table {
         return switch (this) {
             case EXPLORE -> 41; // to show a difference of a few percent
             case JMS -> 21;
-            case DROPIN, SQL, FIND -> 3;
+            case DROPIN, SQL, FIND, MAINTENANCE -> 3;
             default -> 9;
         };
     }

@@ -1,6 +1,7 @@
 package io.embeddedcluster.benchmark.growth;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ public final class Growth {
     public static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
     private static final int FACTOR = 10;
+    private static final int ROUND_COUNT = 3;
 
     /** A row with a higher ratio stands out in the table. */
     private static final int MAX_RATIO = 15;
@@ -37,17 +39,21 @@ public final class Growth {
         System.exit(status); // also ends the threads that clients have left
     }
 
-    /** The first runs warm the code up. The least time of a job counts, because a busy machine can only add time. */
+    /**
+     * The first run warms the code up. The median counts, and not the least time: on a shared machine, a short job can fit into a quick
+     * moment, and a long job cannot.
+     */
     private static void measure(Scenario scenario) throws Exception {
-        Map<String, Long> smallNanos = new LinkedHashMap<>();
-        Map<String, Long> largeNanos = new LinkedHashMap<>();
-        for (int factor : new int[] {1, FACTOR, 1, FACTOR, 1}) {
-            try (Run run = new Run(factor * scenario.smallCount, factor == 1 ? smallNanos : largeNanos)) {
-                scenario.jobs.measure(run);
-            }
+        Map<String, List<Long>> smallNanos = new LinkedHashMap<>();
+        Map<String, List<Long>> largeNanos = new LinkedHashMap<>();
+        run(scenario, 1, new LinkedHashMap<>());
+        for (int round = 0; round < ROUND_COUNT; round++) {
+            run(scenario, FACTOR, largeNanos);
+            run(scenario, 1, smallNanos);
         }
-        smallNanos.forEach((job, small) -> {
-            long large = Objects.requireNonNull(largeNanos.get(job));
+        smallNanos.forEach((job, times) -> {
+            long small = median(times);
+            long large = median(Objects.requireNonNull(largeNanos.get(job)));
             double ratio = large / (double) small;
             System.out.printf(
                     Locale.ROOT,
@@ -60,5 +66,15 @@ public final class Growth {
                     large / 1e6,
                     String.format(Locale.ROOT, ratio > MAX_RATIO ? "**%.1f**" : "%.1f", ratio));
         });
+    }
+
+    private static void run(Scenario scenario, int factor, Map<String, List<Long>> nanos) throws Exception {
+        try (Run run = new Run(factor * scenario.smallCount, nanos)) {
+            scenario.jobs.measure(run);
+        }
+    }
+
+    private static long median(List<Long> nanos) {
+        return nanos.stream().sorted().toList().get(nanos.size() / 2);
     }
 }

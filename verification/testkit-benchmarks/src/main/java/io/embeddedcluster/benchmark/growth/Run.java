@@ -30,14 +30,14 @@ final class Run implements AutoCloseable {
     /** The size of the input. */
     final int count;
 
-    private final Map<String, Long> leastNanos;
+    private final Map<String, List<Long>> jobNanos;
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private final List<Process> processes = new ArrayList<>();
 
-    /** Notes each job's time in the map, unless an earlier run was quicker. */
-    Run(int count, Map<String, Long> leastNanos) {
+    /** Adds each job's time to the map. */
+    Run(int count, Map<String, List<Long>> jobNanos) {
         this.count = count;
-        this.leastNanos = leastNanos;
+        this.jobNanos = jobNanos;
     }
 
     /** {@return the resource, which this run closes at its end} */
@@ -121,7 +121,7 @@ final class Run implements AutoCloseable {
         long nanos = threadNanos(counts).entrySet().stream()
                 .mapToLong(thread -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
                 .sum();
-        leastNanos.merge(job, nanos + processNanos() - processNanosBefore, Math::min);
+        jobNanos.computeIfAbsent(job, _ -> new ArrayList<>()).add(nanos + processNanos() - processNanosBefore);
         return result;
     }
 
