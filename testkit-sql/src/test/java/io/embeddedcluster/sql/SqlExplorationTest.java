@@ -1,5 +1,6 @@
 package io.embeddedcluster.sql;
 
+import org.junit.platform.testkit.engine.Events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -75,15 +76,19 @@ class SqlExplorationTest {
                         "false"));
     }
 
+    /** The build does not announce these test cases, so a {@link Server} that an earlier test has started would count as outside. */
     private static EngineExecutionResults run(Class<?> testCase, Map<String, String> parameters) {
         return EngineTestKit.engine("junit-jupiter")
                 .selectors(selectClass(ExplorationFiles.forget(testCase)))
+                .configurationParameter("embeddedcluster.explore.outside", "*")
                 .configurationParameters(parameters)
                 .execute();
     }
 
     private static String summary(Class<?> testCase, Map<String, String> parameters) {
-        return run(testCase, parameters).containerEvents().reportingEntryPublished().stream()
+        Events containers = run(testCase, parameters).containerEvents();
+        assertThat(containers.failed().list()).isEmpty();
+        return containers.reportingEntryPublished().stream()
                 .flatMap(event -> event.getRequiredPayload(ReportEntry.class).getKeyValuePairs().values().stream())
                 .collect(Collectors.joining("\n"));
     }
