@@ -1,6 +1,5 @@
 package io.embeddedcluster.sql;
 
-import org.junit.platform.testkit.engine.Events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -41,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
 
 /** A shop with one mistake at a time, and without a mistake. */
 @Timeout(300)

@@ -53,13 +53,9 @@ record RelayedRequest(ByteBuffer bytes, String api, Optional<RequestFrame> known
 
     /** {@return the request as rules of the edge see it} */
     EdgeRequest atEdge(String peer, RelayedTopics topics) {
-        SortedSet<RequestSubject> subjects = new TreeSet<>();
-        body.ifPresent(message -> {
-            RequestSubjects named = new RequestSubjects(topics::name);
-            message.tellSubjects(named);
-            topics.inSession(message).forEach(part -> part.tellTopic(named));
-            subjects.addAll(named.all());
-        });
+        SortedSet<RequestSubject> subjects = body.map(
+                        message -> RequestSubjects.of(message, topics.inSession(message), topics::name))
+                .orElseGet(TreeSet::new);
         String clientId = known.map(request -> request.header().clientId()).orElse("");
         return new EdgeRequest(
                         api,

@@ -310,8 +310,6 @@ public final class RequestDispatcher {
 
     /** Returns the topics, groups and other subjects of a request. */
     <Q extends WireMessage> SortedSet<RequestSubject> subjects(RequestHandler<Q, ?> handler, Q body) {
-        RequestSubjects subjects = new RequestSubjects(topicNames);
-        handler.tellSubjects(body, subjects);
-        return subjects.all();
+        return RequestSubjects.of(body, handler.inSession(body), topicNames);
     }
 }

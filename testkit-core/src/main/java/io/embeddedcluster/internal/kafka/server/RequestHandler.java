@@ -5,7 +5,6 @@ import io.embeddedcluster.internal.kafka.wire.ApiKey;
 import io.embeddedcluster.internal.kafka.wire.MessageType;
 import io.embeddedcluster.internal.kafka.wire.Part;
 import io.embeddedcluster.internal.kafka.wire.RequestFrame;
-import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
 import io.embeddedcluster.internal.kafka.wire.WireMessage;
 import java.util.List;
 import java.util.Optional;
@@ -58,12 +57,6 @@ public abstract class RequestHandler<Q extends WireMessage, R extends WireMessag
     /** Returns the body of a request. If the version is not served, the body is empty. */
     final Q read(RequestFrame frame) {
         return serves(frame.version()) ? frame.read(requestType) : requestType.create();
-    }
-
-    /** Passes the subjects of a request to the consumer. These are the names in the request and in its session. */
-    public void tellSubjects(Q request, SubjectConsumer subjects) {
-        request.tellSubjects(subjects);
-        inSession(request).forEach(part -> part.tellTopic(subjects));
     }
 
     /** {@return the partitions of the session to which a request belongs} Such a request names only changes. */

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -35,6 +36,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -182,6 +184,25 @@ class KraftParityTest {
                 assertThat(read(consumer)).containsExactly("0 second");
             }
             assertThat(read(consumer)).containsExactly("1 second");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("engines")
+    void errorHitsOnlyTheSearchForItsCoordinator(String engine) throws Exception {
+        try (Admin admin = admin(engine);
+                Fault _ = clusters.get(engine)
+                        .faults()
+                        .onEveryBroker()
+                        .request(KafkaRequest.FIND_COORDINATOR)
+                        .group("hit")
+                        .answer(KafkaError.GROUP_AUTHORIZATION_FAILED)) {
+            var offsets = admin.listConsumerGroupOffsets(
+                    Map.of("hit", new ListConsumerGroupOffsetsSpec(), "spared", new ListConsumerGroupOffsetsSpec()));
+
+            assertThatThrownBy(offsets.partitionsToOffsetAndMetadata("hit")::get)
+                    .hasCauseInstanceOf(GroupAuthorizationException.class);
+            assertThat(offsets.partitionsToOffsetAndMetadata("spared").get()).isEmpty();
         }
     }
 

@@ -2,6 +2,9 @@ package io.embeddedcluster.internal.kafka.handler.groups;
 
 import static io.embeddedcluster.internal.kafka.acl.Operation.CLUSTER_ACTION;
 import static io.embeddedcluster.internal.kafka.acl.Operation.DESCRIBE;
+import static io.embeddedcluster.internal.kafka.wire.CoordinatorType.GROUP;
+import static io.embeddedcluster.internal.kafka.wire.CoordinatorType.SHARE;
+import static io.embeddedcluster.internal.kafka.wire.CoordinatorType.TRANSACTION;
 
 import io.embeddedcluster.internal.kafka.acl.ResourceKind;
 import io.embeddedcluster.internal.kafka.acl.Rights;
@@ -18,12 +21,10 @@ import io.embeddedcluster.internal.kafka.replication.DelayedOperations;
 import io.embeddedcluster.internal.kafka.server.Request;
 import io.embeddedcluster.internal.kafka.server.RequestHandler;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
-import io.embeddedcluster.internal.kafka.wire.SubjectConsumer;
 import io.embeddedcluster.internal.kafka.wire.message.FindCoordinatorRequest;
 import io.embeddedcluster.internal.kafka.wire.message.FindCoordinatorResponse;
 import io.embeddedcluster.internal.kafka.wire.message.FindCoordinatorResponse.Coordinator;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,9 +51,6 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
     /** How long a request waits until the internal topic is created or has a new leader. */
     private static final Duration PATIENCE = Duration.ofMillis(100);
 
-    private static final byte GROUP = 0;
-    private static final byte TRANSACTION = 1;
-    private static final byte SHARE = 2;
     private static final short FIRST_VERSION_WITH_SHARES = 6;
     private static final short FIRST_VERSION_WITH_SEVERAL = 4;
 
@@ -74,19 +72,6 @@ public final class FindCoordinatorHandler extends RequestHandler<FindCoordinator
         this.transactions = transactions;
         this.topicCreator = topicCreator;
         this.delayed = delayed;
-    }
-
-    @Override
-    public void tellSubjects(FindCoordinatorRequest request, SubjectConsumer subjects) {
-        List<String> keys = new ArrayList<>(request.coordinatorKeys());
-        keys.add(request.key());
-        keys.forEach(key -> {
-            if (request.keyType() == GROUP) {
-                subjects.group(key);
-            } else if (request.keyType() == TRANSACTION) {
-                subjects.transactionalId(key);
-            }
-        });
     }
 
     @Override
