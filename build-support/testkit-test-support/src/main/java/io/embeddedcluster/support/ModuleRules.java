@@ -35,6 +35,7 @@ import io.embeddedcluster.internal.host.RandomStreams;
 import io.embeddedcluster.internal.journal.Log;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -276,7 +277,8 @@ public abstract class ModuleRules {
                 .that(nodeCode())
                 .should(dependOnClassesThat(resideInAnyPackage(
                                 "java.util.concurrent.locks..", "java.net", "io.embeddedcluster.internal.host.live..")
-                        .and(areNot(URLEncoder.class))))
+                        .and(areNot(URLEncoder.class))
+                        .and(areNot(URLDecoder.class))))
                 .orShould(callMethodNamed("java.lang.Object", "wait"))
                 .because("a node is touched by one thread, and uses the network of its host")
                 .allowEmptyShould(true)
@@ -406,8 +408,10 @@ public abstract class ModuleRules {
                 .orShould(callMethodNamed("java.util.concurrent", "runAsync"))
                 .orShould(callMethodNamed("java.util", "parallelStream"))
                 .orShould(dependOnClassesThat(resideInAPackage("java.nio.channels..")))
-                .orShould(dependOnClassesThat(
-                        areIn("java.net").and(areNot(InetSocketAddress.class)).and(areNot(URLEncoder.class))))
+                .orShould(dependOnClassesThat(areIn("java.net")
+                        .and(areNot(InetSocketAddress.class))
+                        .and(areNot(URLEncoder.class))
+                        .and(areNot(URLDecoder.class))))
                 .allowEmptyShould(true)
                 .check(code());
     }
