@@ -21,7 +21,7 @@ class LargeHistoryTest {
                 .containsSubsequence(
                         "small: the check has compared nothing",
                         "large: ",
-                        "10,000,000 operations",
+                        "the check must compare at least",
                         "a larger -Xmx",
                         "[incomplete-history",
                         "cleared: true");

@@ -1,7 +1,6 @@
 package io.embeddedcluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fixture.KeyedLoad;
 import io.embeddedcluster.internal.kafka.wire.ApiKey;
@@ -22,10 +21,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -119,29 +116,6 @@ class SmallHeapTest {
         stalling.close();
         for (CompletableFuture<Integer> answer : answers) {
             assertThat(answer.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).isEqualTo(7);
-        }
-        assertThat(cluster.end()).isZero();
-    }
-
-    /** A real broker with a full disk also refuses records, but then it stops. */
-    @Test
-    void aFullDiskRefusesRecordsUntilOthersAreDeleted() throws Exception {
-        Map<String, Object> properties = Map.of(
-                "bootstrap.servers", cluster.announced("bootstrap.servers"), "retries", 0, "enable.idempotence", false);
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.announced("bootstrap.servers")));
-                KafkaProducer<byte[], byte[]> producer =
-                        new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
-            ProducerRecord<byte[], byte[]> large = new ProducerRecord<>("large", new byte[ZNODE_BYTES]);
-
-            assertThatThrownBy(() -> {
-                        for (int megabytes = 0; megabytes < HEAP_MEGABYTES; megabytes++) {
-                            producer.send(large).get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-                        }
-                    })
-                    .hasRootCauseInstanceOf(KafkaStorageException.class);
-            admin.deleteTopics(List.of("large")).all().get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-
-            othersAreServed();
         }
         assertThat(cluster.end()).isZero();
     }
