@@ -7,15 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.embeddedcluster.Broker;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.TopicSpec;
-import io.embeddedcluster.parity.fixture.FourLetters;
+import io.embeddedcluster.parity.fixture.RealServers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.curator.test.InstanceSpec;
-import org.apache.curator.test.TestingCluster;
-import org.apache.curator.test.TestingZooKeeperServer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.zookeeper.ZooKeeper;
@@ -35,20 +31,15 @@ class OurBrokersOnRealZooKeeperTest {
     /** In milliseconds. A session lasts at least two ticks. */
     private static final int TICK_TIME = 500;
 
-    private TestingCluster ensemble;
+    private RealServers ensemble;
     private Cluster cluster;
 
     @BeforeEach
     void start() throws Exception {
-        List<InstanceSpec> servers = new ArrayList<>();
-        for (int id = 1; id <= 3; id++) {
-            servers.add(new InstanceSpec(null, -1, -1, -1, true, id, TICK_TIME, -1, Map.of(), "127.0.0.1"));
-        }
-        ensemble = new TestingCluster(servers);
-        ensemble.start();
+        ensemble = new RealServers(3, Map.of("tickTime", String.valueOf(TICK_TIME)));
         cluster = Cluster.builder()
                 .brokers(3)
-                .quorumConnectString(ensemble.getConnectString())
+                .quorumConnectString(ensemble.connectString())
                 .topic(TopicSpec.of("orders", PARTITIONS, 3).withConfig("min.insync.replicas", "2"))
                 .start();
     }
@@ -71,15 +62,15 @@ class OurBrokersOnRealZooKeeperTest {
             leader.start();
             awaitInSync();
 
-            TestingZooKeeperServer zkLeader = zkLeader();
-            zkLeader.kill();
+            int zkLeader = ensemble.idOf("leader");
+            ensemble.stop(zkLeader);
             load.awaitMore(1_000);
             awaitInSync();
             Broker next = cluster.leaderOf("orders", 1);
             next.kill();
             cluster.await().leaderOf("orders", 1).isNot(next);
             load.awaitMore(1_000);
-            zkLeader.restart();
+            ensemble.start(zkLeader);
             next.start();
             awaitInSync();
             load.awaitMore(1_000);
@@ -103,13 +94,13 @@ class OurBrokersOnRealZooKeeperTest {
     void theQuorumIsNotTheClusters() throws Exception {
         assertThat(cluster.quorum()).isEmpty();
         assertThat(cluster.sessions()).isEmpty();
-        assertThat(cluster.quorumConnectString()).isEqualTo(ensemble.getConnectString());
-        assertThat(cluster.describe()).contains("quorum outside of this cluster: " + ensemble.getConnectString());
+        assertThat(cluster.quorumConnectString()).isEqualTo(ensemble.connectString());
+        assertThat(cluster.describe()).contains("quorum outside of this cluster: " + ensemble.connectString());
         assertThatThrownBy(cluster::quorumLeader)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("outside of this cluster");
         assertThatThrownBy(() -> cluster.await().quorumLeader()).isInstanceOf(IllegalStateException.class);
-        ZooKeeper zooKeeper = new ZooKeeper(ensemble.getConnectString(), 10_000, event -> {});
+        ZooKeeper zooKeeper = new ZooKeeper(ensemble.connectString(), 10_000, event -> {});
         try {
             // A server that has not yet joined the quorum closes its connections, and requests on them fail.
             await().atMost(Duration.ofSeconds(30))
@@ -126,18 +117,5 @@ class OurBrokersOnRealZooKeeperTest {
      */
     private void awaitInSync() {
         cluster.await().topic("orders").isFullyInSync();
-    }
-
-    private TestingZooKeeperServer zkLeader() {
-        await().atMost(Duration.ofSeconds(30)).until(() -> leaders().size() == 1);
-        return leaders().get(0);
-    }
-
-    private List<TestingZooKeeperServer> leaders() {
-        return ensemble.getServers().stream()
-                .filter(server -> FourLetters.mode(
-                                "127.0.0.1:" + server.getInstanceSpec().getPort())
-                        .equals(Optional.of("leader")))
-                .toList();
     }
 }
