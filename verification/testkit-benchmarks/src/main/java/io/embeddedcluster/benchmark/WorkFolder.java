@@ -2,10 +2,12 @@ package io.embeddedcluster.benchmark;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -116,10 +118,21 @@ record WorkFolder(Path path) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+        delete(path);
+    }
+
+    private static void delete(Path file) throws IOException {
+        try {
+            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                try (DirectoryStream<Path> children = Files.newDirectoryStream(file)) {
+                    for (Path child : children) {
+                        delete(child);
+                    }
+                }
             }
+            Files.delete(file);
+        } catch (NoSuchFileException _) {
+            // The testkit cleans up after its JVM has ended, and has been quicker.
         }
     }
 }
