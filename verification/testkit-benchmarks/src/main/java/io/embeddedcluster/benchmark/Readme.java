@@ -28,14 +28,15 @@ final class Readme {
 
     /** Replaces one table on the page with this Markdown, and renews the highlights. */
     void write(Table table, String markdown) throws IOException {
+        int cores = Runtime.getRuntime().availableProcessors();
         replace(
                 module.resolve("README.md"),
                 table.toString(),
                 String.format(
                         Locale.ROOT,
-                        "Measured on %s, with %d cores and JDK %s.%n%n%s",
+                        "Measured on %s, with %s and JDK %s.%n%n%s",
                         LocalDate.now(ZoneOffset.UTC),
-                        Runtime.getRuntime().availableProcessors(),
+                        cores == 1 ? "1 core" : cores + " cores",
                         Runtime.version().feature(),
                         markdown));
         String page = Files.readString(module.resolve("README.md"));
