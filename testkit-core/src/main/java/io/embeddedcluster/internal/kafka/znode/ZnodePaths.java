@@ -30,8 +30,7 @@ public final class ZnodePaths {
     /** The subscriptions to client metrics. Kafka 3.9 has them only in KRaft mode. */
     public static final String CONFIG_CLIENT_METRICS = "/config/client-metrics";
     // Reference kafka#metadata: The ACLs, credentials and quotas lie below the znodes `/config/acls`, `/config/scram`
-    // and
-    // `/config/quotas`, and [their size is limited](limits.md#kafka). Our brokers ignore `/config/users` and
+    // and `/config/quotas`, and [their size is limited](limits.md#kafka). Our brokers ignore `/config/users` and
     // `/config/clients`.
     /** Has a child for each quota. Only our brokers have this znode. */
     public static final String CONFIG_QUOTAS = "/config/quotas";
