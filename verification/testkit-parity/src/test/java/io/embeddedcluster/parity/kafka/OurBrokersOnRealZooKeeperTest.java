@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.zookeeper.ZooKeeper;
@@ -62,6 +63,7 @@ class OurBrokersOnRealZooKeeperTest {
             leader.start();
             awaitInSync();
 
+            await().atMost(Duration.ofSeconds(30)).until(() -> zkLeaderCount() == 1);
             int zkLeader = ensemble.idOf("leader");
             ensemble.stop(zkLeader);
             load.awaitMore(1_000);
@@ -117,5 +119,11 @@ class OurBrokersOnRealZooKeeperTest {
      */
     private void awaitInSync() {
         cluster.await().topic("orders").isFullyInSync();
+    }
+
+    private long zkLeaderCount() {
+        return IntStream.rangeClosed(1, 3)
+                .filter(id -> ensemble.says(id, "srvr").contains("Mode: leader\n"))
+                .count();
     }
 }
