@@ -34,7 +34,7 @@ public record Quota(QuotaEntity entity, QuotaType type, double limit) {
     }
 
     /**
-     * What a quota limits. Each key has at most one quota.
+     * Names some clients and one type of quota. Each key has at most one quota, and one account on each broker.
      *
      * @param type the name of the quota's type
      */

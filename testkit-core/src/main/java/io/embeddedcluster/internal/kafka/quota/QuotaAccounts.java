@@ -21,7 +21,7 @@ public final class QuotaAccounts {
     private final Host host;
     private final BrokerConfig config;
     private final QuotaStore store;
-    private final Map<Key, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Quota.Key, QuotaAccount> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Begins without usage. */
     public QuotaAccounts(Host host, BrokerConfig config, QuotaStore store) {
@@ -48,13 +48,13 @@ public final class QuotaAccounts {
         for (QuotaEntity entity : QuotaEntity.matching(user, clientId)) {
             Quota quota = store.find(entity, type);
             if (quota != null) {
-                return account(new Key(type, entity.sharedWith(user, clientId)), quota);
+                return account(new Quota.Key(entity.sharedWith(user, clientId), type.key()), quota);
             }
         }
         return null;
     }
 
-    private QuotaAccount account(Key key, Quota quota) {
+    private QuotaAccount account(Quota.Key key, Quota quota) {
         QuotaAccount account =
                 accounts.computeIfAbsent(key, _ -> new QuotaAccount(host, quota, QuotaWindow.of(quota.type(), config)));
         if (accounts.size() > LIMIT) {
@@ -63,6 +63,4 @@ public final class QuotaAccounts {
         account.obey(quota);
         return account;
     }
-
-    private record Key(QuotaType type, QuotaEntity entity) {}
 }

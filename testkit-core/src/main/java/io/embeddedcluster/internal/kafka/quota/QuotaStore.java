@@ -43,7 +43,7 @@ public final class QuotaStore {
         return quotas.content().values();
     }
 
-    /** Returns the quota of exactly this entity; null if it has none of this type. */
+    /** Returns the quota of exactly this entity; null if the entity has no quota of this type. */
     @Nullable
     Quota find(QuotaEntity entity, QuotaType type) {
         return quotas.content().get(new Quota.Key(entity, type.key()));

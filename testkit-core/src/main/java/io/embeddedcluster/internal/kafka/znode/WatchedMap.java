@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * A map that all brokers share, and that each broker can change. A broker that is cut off from the quorum keeps the old content, and cannot
  * change it.
  *
- * <p>Each value is an empty child of one znode, and the child's name has the value's fields. So a watch event tells a broker all that it
- * needs, and a change costs the same in a small and in a large map. The events come from the {@link MetadataWatcher}'s watch of {@code
+ * <p>Each value is an empty child of one znode, and the child's name has the value's fields. So a broker reads the value from the watch
+ * event, and a change costs the same in a small and in a large map. The events come from the {@link MetadataWatcher}'s watch of {@code
  * /config}.
  *
  * <p>Threading: the broker's event loop.
@@ -41,7 +41,7 @@ public final class WatchedMap<K, V> implements ZnodeStore.Listener {
     @Limit("Kafka")
     private static final int MAX_BYTES = 1_000_000;
 
-    /** What a request needs for one child, beside its name. */
+    /** A request needs so many bytes for each child, beside the name of the child. */
     private static final int CHILD_BYTES = 64;
 
     /** An attempt fails only if another change succeeds at the same time. */
@@ -216,7 +216,7 @@ public final class WatchedMap<K, V> implements ZnodeStore.Listener {
     }
 
     /**
-     * What a change has done. If it has replaced a value, both lists have a value with this key.
+     * The values that a change has added and removed. If the change has replaced a value, both lists have a value with this key.
      *
      * @param <V> the values
      */
