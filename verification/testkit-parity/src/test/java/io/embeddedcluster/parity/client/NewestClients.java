@@ -139,7 +139,9 @@ final class NewestClients {
                         .get()
                         .get("none")
                         .groupState());
-        call("quorum", () -> admin.describeMetadataQuorum().quorumInfo().get());
+        call(
+                "quorum has a leader",
+                () -> admin.describeMetadataQuorum().quorumInfo().get().leaderId() > 0);
         call(
                 "fenced brokers",
                 () -> admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
@@ -148,9 +150,14 @@ final class NewestClients {
                         .size());
         call(
                 "config resources",
-                () -> admin.listConfigResources(Set.of(ConfigResource.Type.TOPIC), new ListConfigResourcesOptions())
+                () -> admin
+                        .listConfigResources(Set.of(ConfigResource.Type.TOPIC), new ListConfigResourcesOptions())
                         .all()
-                        .get());
+                        .get()
+                        .stream()
+                        .map(ConfigResource::name)
+                        .sorted()
+                        .toList());
         call(
                 "transactions by pattern",
                 () -> admin.listTransactions(new ListTransactionsOptions().filterOnTransactionalIdPattern("s.*"))

@@ -20,6 +20,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public record OfferedVersions(SortedMap<Short, Range> ranges) {
 
     private static final Pattern LINE = Pattern.compile("\\((\\d+)\\): (?:(\\d+) to )?(\\d+) ");
+    private static final Pattern BROKER = Pattern.compile("\\(id: (\\d+) (.*?)\\R\\)", Pattern.DOTALL);
 
     /** All calls use the same classes, because it takes a second to load them. */
     private static KafkaTools tools;
@@ -29,7 +30,20 @@ public record OfferedVersions(SortedMap<Short, Range> ranges) {
 
     /** Returns what Kafka's tool {@code kafka-broker-api-versions} prints. */
     public static OfferedVersions printedFor(Cluster cluster) throws Exception {
-        String printed = runTool(cluster.bootstrapServers());
+        return parse(runTool(cluster.bootstrapServers()));
+    }
+
+    /** Returns what the same tool prints for each broker. The key is the id of the broker. */
+    static SortedMap<Integer, OfferedVersions> printedForEachBroker(Cluster cluster) throws Exception {
+        SortedMap<Integer, OfferedVersions> brokers = new TreeMap<>();
+        Matcher broker = BROKER.matcher(runTool(cluster.bootstrapServers()));
+        while (broker.find()) {
+            brokers.put(Integer.valueOf(broker.group(1)), parse(broker.group(2)));
+        }
+        return brokers;
+    }
+
+    private static OfferedVersions parse(String printed) {
         SortedMap<Short, Range> ranges = new TreeMap<>();
         Matcher line = LINE.matcher(printed);
         while (line.find()) {
