@@ -26,6 +26,9 @@ public final class DropIn {
     /**
      * Returns the cluster behind a running container, or behind an {@code EmbeddedKafkaBroker}.
      *
+     * <p>The dependency {@code testkit-drop-in} brings the types {@code Cluster}, {@code RedisCluster} and
+     * {@code RabbitCluster}. For {@code JmsCluster}, also add {@code testkit-jms}.
+     *
      * @param <C> {@code Cluster} for Kafka and ZooKeeper, or else {@code RedisCluster}, {@code RabbitCluster} or {@code JmsCluster}
      * @throws IllegalArgumentException if the testkit does not serve this object
      */

@@ -108,7 +108,11 @@ public @interface EmbeddedCluster {
      */
     String quorumConnectString() default "";
 
-    /** {@return the topics that exist from the start} */
+    /**
+     * {@return the topics that exist from the start}
+     *
+     * <p>For Kafka Streams, declare the input and output topics here. Kafka Streams creates its internal topics itself.
+     */
     Topic[] topics() default {};
 
     /**

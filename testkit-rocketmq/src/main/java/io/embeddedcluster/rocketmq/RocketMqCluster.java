@@ -28,6 +28,9 @@ import java.util.stream.Collectors;
  * {@code inOrderPerKey} compares the order of the messages with the same {@code KEYS}. For messages without {@code KEYS}, it
  * compares the order within each queue. It ignores the order of delayed messages.
  *
+ * <p>The brokers support request and reply, as with {@code DefaultMQProducer.request}. A broker refuses a reply until
+ * it has received a heartbeat from the producer that has sent the request.
+ *
  * <p>The {@link #history()} has the operations {@code send}, {@code pull}, {@code send-back}, {@code end-transaction},
  * {@code query-offset}, {@code commit-offset}, {@code lock} and {@code unlock}.
  *

@@ -8,6 +8,9 @@ public enum FaultKind {
     /**
      * Kills a partition's leader in Kafka, a master in Redis, or ZooKeeper's leader in a cluster that has only
      * ZooKeeper servers.
+     *
+     * <p>In RabbitMQ, this fault kills a node that leads a queue. In ActiveMQ, it kills the active broker, and in
+     * RocketMQ a master.
      */
     KILL_LEADER,
     /** Kills the broker that is the controller of the Kafka cluster. */

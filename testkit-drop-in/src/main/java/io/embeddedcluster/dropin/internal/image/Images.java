@@ -117,7 +117,8 @@ public final class Images {
     // Reference drop-in#containers-that-run-in-docker: Redis other than 7, and Valkey other than 7 and 8. This includes
     // the tag `latest` | The testkit's server has only a part of the features of these releases. But if your code uses
     // the class `DropIn` to [inject faults](../drop-in.md#add-faults), the testkit replaces the container anyway,
-    // because only its own servers support all faults
+    // because only its own servers support all faults. The testkit looks for such code only in the folders of your
+    // class path, and not in jars
     /** {@return whether the image has another major release than Redis 7, of which our servers have only a part} */
     public static boolean differs(ImageName image) {
         int major = image.release().orElse(0) / 100;

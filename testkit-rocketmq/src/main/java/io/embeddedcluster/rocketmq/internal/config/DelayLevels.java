@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class DelayLevels implements ConfigRule {
 
     // Reference rocketmq#shorter-timers: Unlike the other timers, `messageDelayLevel` takes values with units, such as
-    // `1s 2m`. The testkit adds the unit `ms`.
+    // `1s 2m`. The testkit also accepts the unit `ms`.
     private static final Pattern LEVEL = Pattern.compile("(\\d{1,5})(ms|s|m|h|d)");
 
     static List<Duration> parse(String text) {

@@ -32,7 +32,11 @@ public final class SuiteOrder {
 
     private SuiteOrder() {}
 
-    /** {@return the tests by their turns} Among equal turns, the test that adds the most places comes next, and then the shortest test. */
+    /**
+     * {@return the tests by their turns} Among equal turns, the test that adds the most places comes next, and then the
+     * shortest test. A test that uses only databases follows the other tests that add places. A test without places,
+     * such as a test that only starts its application, comes last.
+     */
     public static <T> List<T> of(List<T> tests, Function<T, Candidate> description) {
         List<Map.Entry<T, Candidate>> waiting = new ArrayList<>();
         tests.forEach(test -> waiting.add(Map.entry(test, description.apply(test))));

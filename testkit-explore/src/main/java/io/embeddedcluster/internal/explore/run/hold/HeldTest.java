@@ -38,9 +38,10 @@ public final class HeldTest {
     private static final int REST_PER_PAUSE = 16;
 
     /**
-     * The number of rounds in which an exploration extends a wait, if your test repeatedly sends a message and waits
-     * for the result. The longer wait lets your application recover after a fault. In later rounds, the wait is not
-     * extended. The test can then end before a duplicate arrives, and miss the bug.
+     * The number of rounds of a loop in which your test sends a message and waits for the result. After a fault, an
+     * exploration pauses the test in each round until your application has finished its work. If the loop has more
+     * rounds, the exploration pauses the test only in its first wait after the fault. The test can then end before a
+     * duplicate arrives, and miss the bug.
      */
     @Limit("Explorations")
     private static final int MOST_ROUNDS = 50;
