@@ -16,7 +16,7 @@ final class Readme {
         this.module = module;
     }
 
-    /** Replaces one table on the page, and the highlights of the page and of the project's README. */
+    /** Replaces one table on the page, and the highlights in the project's README. */
     void write(Table table, Results results) throws IOException {
         String picture = "";
         if (table == Table.RESULTS) {
@@ -40,8 +40,7 @@ final class Readme {
                         Runtime.version().feature(),
                         markdown));
         String page = Files.readString(module.resolve("README.md"));
-        replace(module.resolve("README.md"), "highlights", Highlights.all(page));
-        replace(module.resolve("../../README.md"), "results", Highlights.first(page));
+        replace(module.resolve("../../README.md"), "results", Highlights.of(page));
     }
 
     private static void replace(Path page, String marker, String results) throws IOException {

@@ -32,14 +32,10 @@ class ReadmeTest {
 
     /** Each figure has one source. */
     @Test
-    void pageAndReadmeOfTheProjectBeginWithRowsOfTheTables() throws IOException {
+    void readmeOfTheProjectHasRowsOfTheTables() throws IOException {
         String page = Files.readString(Path.of("README.md"));
 
-        assertThat(Highlights.all(page))
-                .contains("Artemis alone", "ActiveMQ Classic alone")
-                .containsPattern("Kafka: stop.*in processes")
-                .isSubstringOf(page);
-        assertThat(Highlights.first(page))
+        assertThat(Highlights.of(page))
                 .containsSubsequence("a suite", "death of a leader", "rolling restart")
                 .isSubstringOf(Files.readString(Path.of("../../README.md")));
     }
@@ -50,11 +46,11 @@ class ReadmeTest {
         addFailovers(results, Peer.TESTKIT, 100, 200, 900);
         addFailovers(results, Peer.KAFKA, 9_000, 9_000);
         assertThat(MarkdownTable.of(results)).endsWith("| 200 ms | 9,000 ms (45×) | 2 to 3 |\n");
-        assertThat(Highlights.first(MarkdownTable.of(results))).doesNotContain("death of a leader");
+        assertThat(Highlights.of(MarkdownTable.of(results))).doesNotContain("death of a leader");
 
         addFailovers(results, Peer.KAFKA_SHORT, 600);
 
-        assertThat(Highlights.first(MarkdownTable.of(results)))
+        assertThat(Highlights.of(MarkdownTable.of(results)))
                 .endsWith("| 200 ms | 600 ms (3×) | Kafka 4.4 with short timeouts, 3 + 3 | 1 to 3 |\n");
     }
 
