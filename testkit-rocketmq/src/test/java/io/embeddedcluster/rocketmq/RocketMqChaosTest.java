@@ -54,6 +54,9 @@ class RocketMqChaosTest {
         for (int number = 0; storm.lastsFor(10); number++) {
             boolean unusedIsConfirmed = send(shop, "order " + number);
         }
+        // The storm can be over before any send has succeeded, and the check needs a stored message.
+        rocket.await().until("a broker confirms an order", () -> send(shop, "last order"));
+
         assertThat(rocket.check().isValid()).isTrue();
     }
 
