@@ -22,7 +22,7 @@ final class Highlights {
      */
     private record Choice(String words, String title, Peer peer) {}
 
-    /** What users wait for. If Kafka was measured in several forms, these rows show its quickest form. */
+    /** These rows show the waits that users notice most. Each row compares the testkit with the quickest form of Kafka. */
     private static final List<Choice> CHOICES = List.of(
             new Choice(
                     "a suite of ten classes with `@EmbeddedKafka`",
