@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Compares {@link Effects} with their causes: other effects, the records of Kafka topics, or the jobs of Redis lists
- * and streams. A check looks at the present state, so wait for the application before you call the check. Only after a
- * {@linkplain MomentFaults#inject fault by name} does the check itself wait.
+ * Compares {@link Effects} with their causes: other effects, the records of Kafka topics, the messages of queues or of
+ * ZeroMQ links, or the jobs of Redis lists and streams. A check looks at the present state, so wait for the application
+ * before you call the check. Only after a {@linkplain MomentFaults#inject fault by name} does the check itself wait.
  *
  * <p>A check of Kafka topics treats their records as follows:
  *

@@ -13,9 +13,9 @@ import io.embeddedcluster.internal.kafka.wire.message.UpdateFeaturesResponse.Upd
 import java.util.List;
 import java.util.Optional;
 
-// Reference kafka#metadata: Our brokers refuse each UpdateFeatures request. To choose `metadata.version`, set
-// `kafkaVersion` in `@EmbeddedCluster`. Set these features as broker configs: `eligible.leader.replicas.version`,
-// `share.version`, `streams.version` and `transaction.version`.
+// Reference kafka#metadata: Our brokers refuse an UpdateFeatures request that changes the level of a feature. To choose
+// `metadata.version`, set `kafkaVersion` in `@EmbeddedCluster`. Set these features as broker configs:
+// `eligible.leader.replicas.version`, `share.version`, `streams.version` and `transaction.version`.
 /**
  * Refuses to change the level of a feature, because brokers read the levels at their start. A request for the present
  * levels succeeds.
