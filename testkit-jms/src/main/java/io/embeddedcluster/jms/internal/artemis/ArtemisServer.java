@@ -117,6 +117,18 @@ final class ArtemisServer extends ActiveMQServerImpl {
                 && backup.isBackupAnnounced();
     }
 
+    /**
+     * A backup marks itself as started on its activation thread, which can run after a stop. The server would then never count as stopped.
+     * The library ends the activation quietly after this exception.
+     */
+    @Override
+    public void setState(SERVER_STATE state) {
+        if (getState() == SERVER_STATE.STOPPING || getState() == SERVER_STATE.STOPPED) {
+            throw new IllegalStateException("the broker stops");
+        }
+        super.setState(state);
+    }
+
     @Override
     protected NodeManager createNodeManager(File folder, boolean isBackup) {
         return new FileLockNodeManager(folder, isBackup) {

@@ -118,11 +118,14 @@ final class Replica {
     }
 
     private boolean isActivating(ArtemisServer server) {
-        Thread thread = activation;
-        // A primary activates within its start, and a backup later on a new thread.
-        return (thread == null || thread.equals(supervisor))
-                ? server.getHAPolicy().isBackup()
-                : thread.isAlive();
+        // The library holds this monitor while it restarts a backup, which can take seconds in a split.
+        synchronized (server) {
+            Thread thread = activation;
+            // A primary activates within its start, and a backup later on a new thread.
+            return (thread == null || thread.equals(supervisor))
+                    ? server.getHAPolicy().isBackup()
+                    : thread.isAlive();
+        }
     }
 
     private void report(Role role) {
