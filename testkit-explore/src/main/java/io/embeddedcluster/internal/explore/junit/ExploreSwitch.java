@@ -70,7 +70,7 @@ final class ExploreSwitch {
         this.deferred = afterLastTest(outermost);
     }
 
-    // Reference settings#explorations-in-a-build: The setting `embeddedcluster.explore` needs JUnit 5.5 or newer, and
+    // Reference settings#explorations-in-a-build: The setting `embeddedcluster.explore` needs
     // `junit-platform-launcher`, which Surefire and the IDEs add.
     /**
      * Returns whether the setting is true, outside of a nested run.
