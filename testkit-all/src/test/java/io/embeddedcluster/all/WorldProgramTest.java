@@ -3,10 +3,10 @@ package io.embeddedcluster.all;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.internal.command.WorldProgram;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class WorldProgramTest {
 
     static Result run(String arguments, String... commands) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildProcesses.java(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),

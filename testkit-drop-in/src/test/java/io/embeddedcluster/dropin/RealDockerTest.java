@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.embeddedcluster.dropin.internal.junit.DropInListener;
 import io.embeddedcluster.internal.bridge.Bridge;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.host.live.HostPort;
 import io.embeddedcluster.sql.Sql;
 import io.embeddedcluster.sql.internal.server.PostgresServer;
@@ -126,10 +127,8 @@ class RealDockerTest {
         docker.createContext("/", this::answer);
         docker.start();
         try {
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-Duser.home=" + home));
+            List<String> command =
+                    new ArrayList<>(List.of(ChildProcesses.java(), "-XX:TieredStopAtLevel=1", "-Duser.home=" + home));
             command.addAll(List.of(options));
             command.add(program.getName());
             ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

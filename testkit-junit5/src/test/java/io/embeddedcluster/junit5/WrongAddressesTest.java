@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.support.ExplorationFiles;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.Instance;
 import io.embeddedcluster.world.World;
 import io.embeddedcluster.world.junit.ExploreTest;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -181,8 +181,7 @@ class WrongAddressesTest {
     static class ProcessTestCase {
         @ExploreTest
         void test(World world, Cluster cluster, KafkaProducer<String, String> shop) throws Exception {
-            String java =
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
+            String java = ChildProcesses.java();
             world.process(
                     "shipper",
                     1,

@@ -3,6 +3,7 @@ package io.embeddedcluster.linearizability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.history.Outcome;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.linearizability.LinearizabilityResult.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class LargeHistoriesTest {
     void aMillionCallsAreCheckedWithAHeapOf512Megabytes(@TempDir Path directory) throws Exception {
         Path output = directory.resolve("output");
         Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-Xmx512m",
                         "-cp",
                         System.getProperty("java.class.path"),

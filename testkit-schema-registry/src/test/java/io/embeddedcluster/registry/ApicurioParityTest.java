@@ -4,6 +4,7 @@ import static io.embeddedcluster.registry.Rest.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class ApicurioParityTest {
     void bothRegistriesGiveTheSameAnswers(Cluster cluster, @TempDir Path folder) throws Exception {
         Path log = folder.resolve("log");
         Process server = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-XX:TieredStopAtLevel=1",
                         "-Dquarkus.http.host=127.0.0.1",
                         "-Dquarkus.http.port=0",

@@ -3,6 +3,7 @@ package io.embeddedcluster.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import java.io.File;
@@ -36,8 +37,7 @@ class ForeignClientsTest {
                     "java",
                     "avro",
                     List.of(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
+                            ChildProcesses.java(),
                             "-cp",
                             "target/clients/flink-sql-avro-confluent-registry.jar" + File.pathSeparator
                                     + System.getProperty("java.class.path"),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import java.io.File;
@@ -55,7 +56,7 @@ class AheadOfTimeTest {
 
         Path output = folder.resolve("output");
         Process run = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-XX:TieredStopAtLevel=1",
                         "-Dspring.aot.enabled=true",
                         "-cp",

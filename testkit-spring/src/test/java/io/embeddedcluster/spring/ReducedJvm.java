@@ -3,6 +3,7 @@ package io.embeddedcluster.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ final class ReducedJvm {
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !isMissing.test(Path.of(entry)))
                 .collect(Collectors.joining(File.pathSeparator));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String java = ChildProcesses.java();
         Process test = new ProcessBuilder(
                         java,
                         "-XX:TieredStopAtLevel=1",

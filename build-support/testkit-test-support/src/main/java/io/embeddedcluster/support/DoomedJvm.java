@@ -1,8 +1,8 @@
 package io.embeddedcluster.support;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Objects;
 
 /** A JVM on Linux that a test kills. It runs in a process group of its own, below a parent that never reaps it. */
@@ -25,7 +25,7 @@ public final class DoomedJvm implements AutoCloseable {
                         "-c",
                         "PATH=$PATH:/usr/bin:/bin; exec setsid sh -c '\"$@\" & exec sleep 600 >&-' sh \"$@\"",
                         "sh",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-XX:TieredStopAtLevel=1",
                         main.getName())
                 .redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -2,6 +2,7 @@ package io.embeddedcluster.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,10 +20,8 @@ public final class OtherJvm {
 
     /** {@return the command for a program with these options of the JVM} Its variable {@code CLASSPATH} has the classes of the tests. */
     public static ProcessBuilder command(Class<?> program, String... options) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:+ExitOnOutOfMemoryError"));
+        List<String> command =
+                new ArrayList<>(List.of(ChildProcesses.java(), "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
         command.addAll(List.of(options));
         command.add(program.getName());
         ProcessBuilder builder = new ProcessBuilder(command);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.history.JournalEntry;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.junit5.EmbeddedCluster;
 import io.embeddedcluster.junit5.Topic;
 import io.embeddedcluster.redis.RedisCluster;
@@ -14,7 +15,6 @@ import io.embeddedcluster.world.World;
 import io.lettuce.core.api.StatefulRedisConnection;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -107,7 +107,7 @@ class OtherInstancesTest {
 
     private static ProcessBuilder program(String... arguments) {
         ProcessBuilder command = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildProcesses.java(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),

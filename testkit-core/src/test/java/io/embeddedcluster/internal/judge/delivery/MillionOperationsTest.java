@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.internal.effect.Guarantee;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.judge.operation.OffsetRead;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class MillionOperationsTest {
     void aMillionOperationsFitIntoTheHeap(@TempDir Path directory) throws Exception {
         Path output = directory.resolve("output");
         Process jvm = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-Xmx512m",
                         "-cp",
                         System.getProperty("java.class.path"),

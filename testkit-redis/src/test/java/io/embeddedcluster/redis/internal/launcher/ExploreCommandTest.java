@@ -3,6 +3,7 @@ package io.embeddedcluster.redis.internal.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -116,8 +117,7 @@ class ExploreCommandTest {
                 Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
         return Stream.concat(
                         Stream.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
+                                ChildProcesses.java(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 classes.toString(),

@@ -2,6 +2,7 @@ package io.embeddedcluster.redis.internal.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.redis.ReportPages;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -33,7 +34,7 @@ class RedisProgramTest {
 
     private void start(String... options) throws IOException {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildProcesses.java(),
                 "-XX:+UseSerialGC",
                 "-Djava.io.tmpdir=" + temporary,
                 "-cp",

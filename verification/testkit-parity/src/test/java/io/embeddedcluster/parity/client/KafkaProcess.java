@@ -1,5 +1,6 @@
 package io.embeddedcluster.parity.client;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ final class KafkaProcess {
      */
     static Process start(Path output, String mainClass, String arguments) throws IOException {
         Stream<String> java = Stream.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildProcesses.java(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",

@@ -3,12 +3,12 @@ package io.embeddedcluster.parity.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.launcher.Main;
 import io.embeddedcluster.parity.fixture.FourLetters;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ class PseudoClusterTest {
     @BeforeEach
     void start() throws IOException {
         program = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),

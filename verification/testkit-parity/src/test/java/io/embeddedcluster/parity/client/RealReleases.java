@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.embeddedcluster.Cluster;
 import io.embeddedcluster.ClusterBuilder;
 import io.embeddedcluster.internal.engine.Builders;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.engine.real.KafkaMain;
 import io.embeddedcluster.parity.fixture.FreePorts;
 import java.io.File;
@@ -35,7 +36,7 @@ final class RealReleases implements AutoCloseable {
     private static final String CLUSTER_ID = "AAECAwQFBgcICQoLDA0ODw";
 
     private final Path folder;
-    private final int serverCount;
+    private final Path log4j;
     private final List<Integer> clientPorts;
     private final List<Integer> controllerPorts;
 
@@ -44,14 +45,19 @@ final class RealReleases implements AutoCloseable {
     /** Starts no server yet. */
     RealReleases(Path folder, int serverCount) throws IOException {
         this.folder = folder;
-        this.serverCount = serverCount;
         List<Integer> ports = FreePorts.find(2 * serverCount);
         this.clientPorts = ports.subList(0, serverCount);
         this.controllerPorts = ports.subList(serverCount, 2 * serverCount);
+        this.log4j = Files.writeString(folder.resolve("log4j.properties"), """
+                log4j.rootLogger = INFO, out
+                log4j.appender.out = org.apache.log4j.ConsoleAppender
+                log4j.appender.out.layout = org.apache.log4j.SimpleLayout
+                """);
     }
 
     /** Starts all servers, and returns a builder that reaches them through the engine {@code existing}. */
     ClusterBuilder start(String release) throws Exception {
+        int serverCount = clientPorts.size();
         for (int id = 1; id <= serverCount; id++) {
             try (OutputStream out = Files.newOutputStream(file(id, "properties"))) {
                 configs(id).store(out, null);
@@ -95,7 +101,7 @@ final class RealReleases implements AutoCloseable {
                         .formatted(clientPorts.get(id - 1), controllerPorts.get(id - 1)));
         configs.put(
                 "controller.quorum.voters",
-                IntStream.rangeClosed(1, serverCount)
+                IntStream.rangeClosed(1, controllerPorts.size())
                         .mapToObj(voter -> voter + "@127.0.0.1:" + controllerPorts.get(voter - 1))
                         .collect(Collectors.joining(",")));
         configs.put("offsets.topic.num.partitions", "1");
@@ -111,16 +117,10 @@ final class RealReleases implements AutoCloseable {
                 .getLocation()
                 .toURI());
         Path libraries = Path.of(System.getProperty(HOMES.get(release)), "libs");
-        Path log4j = Files.writeString(folder.resolve("log4j.properties"), """
-                log4j.rootLogger = INFO, out
-                log4j.appender.out = org.apache.log4j.ConsoleAppender
-                log4j.appender.out.layout = org.apache.log4j.SimpleLayout
-                """);
         servers.put(
                 id,
                 new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
+                                ChildProcesses.java(),
                                 "-Xmx320m",
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",

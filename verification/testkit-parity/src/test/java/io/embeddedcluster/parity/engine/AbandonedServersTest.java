@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.embeddedcluster.Cluster;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import io.embeddedcluster.internal.engine.process.ProcessFamily;
 import java.io.BufferedReader;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class AbandonedServersTest {
     @Test
     void nothingIsLeftWhenTheTestIsKilled() throws Exception {
         Process test = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-Djava.io.tmpdir=" + temporary,
                         "-D" + HOME + "=" + System.getProperty(HOME),
                         "-cp",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.embeddedcluster.internal.engine.Polling;
+import io.embeddedcluster.internal.engine.process.ChildProcesses;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,7 @@ class WorkerJvmTest {
     @Tag("slow")
     void workerAndItsFolderEndWhenItsBuildIsKilled(@TempDir Path temporary) throws Exception {
         Process build = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ChildProcesses.java(),
                         "-Djava.io.tmpdir=" + temporary,
                         "-cp",
                         System.getProperty("java.class.path"),
