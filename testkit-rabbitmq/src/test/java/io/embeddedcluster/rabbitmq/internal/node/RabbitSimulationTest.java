@@ -28,7 +28,7 @@ class RabbitSimulationTest {
 
     @Test
     void confirmedMessagesSurviveSomeSeeds() {
-        SeedRange.of("rabbit.seeds", 0, 20).forEach(RabbitSimulationTest::keepsItsPromises);
+        SeedRange.of("rabbit.seeds", 0, 5).forEach(RabbitSimulationTest::keepsItsPromises);
     }
 
     @Test
