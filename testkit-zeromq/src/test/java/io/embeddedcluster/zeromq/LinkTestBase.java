@@ -2,6 +2,7 @@ package io.embeddedcluster.zeromq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.embeddedcluster.internal.host.HeapShare;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -15,6 +16,8 @@ import org.zeromq.ZMQ;
 abstract class LinkTestBase {
     static final int PATIENCE_MILLIS = 20_000;
     static final String MORE_MAY_BE_LOST = "; more may be lost";
+    static final String TOO_LARGE =
+            "because it has a message of more than " + (HeapShare.limit(64 << 20, 32) >> 20) + " MiB";
 
     final ZeroMqLink link = ZeroMq.start("feed", "", 0, 1);
     final ZContext context = new ZContext();

@@ -8,7 +8,6 @@ import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.history.Finding;
 import io.embeddedcluster.history.Operation;
 import io.embeddedcluster.history.Outcome;
-import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import java.time.Duration;
@@ -136,9 +135,7 @@ class MessageFaultsTest extends LinkTestBase {
 
         assertThat(Arrays.equals(receiver.recv(), huge)).isTrue();
         expect(receiver, "a");
-        assertThatThrownBy(drop::close)
-                .hasMessageContaining(
-                        "because it has a message of more than " + (HeapShare.limit(64 << 20, 32) >> 20) + " MiB");
+        assertThatThrownBy(drop::close).hasMessageContaining(TOO_LARGE);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.embeddedcluster.fault.Fault;
 import io.embeddedcluster.fault.Toxic;
-import io.embeddedcluster.internal.host.HeapShare;
 import io.embeddedcluster.world.Effects;
 import io.embeddedcluster.world.World;
 import java.io.IOException;
@@ -170,8 +169,7 @@ class RawBytesTest {
 
         passes(near, far, header + "61");
 
-        assertThat(link.summary())
-                .contains("because it has a message of more than " + (HeapShare.limit(64 << 20, 32) >> 20) + " MiB");
+        assertThat(link.summary()).contains(LinkTestBase.TOO_LARGE);
     }
 
     /** HTTP, ZMTP 1.0 with a long identity, and ZMTP 2.0. */
